@@ -4,6 +4,8 @@ use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::{fmt, str::FromStr};
 
+const DIGITS: &[u8; 16] = b"0123456789abcdef";
+
 /// The error for a text that is not hexadecimal of the right length.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("expected {expected} hexadecimal digits")]
@@ -27,18 +29,23 @@ fn parse<const N: usize>(text: &str) -> Result<[u8; N], InvalidHex> {
     Ok(bytes)
 }
 
+/// Looks the digit up in a table, because the processor can't predict whether a random one is a letter.
 fn value(digit: u8) -> Option<u8> {
-    match digit {
-        b'0'..=b'9' => Some(digit - b'0'),
-        b'a'..=b'f' => Some(digit - b'a' + 10),
-        b'A'..=b'F' => Some(digit - b'A' + 10),
-        _ => None,
-    }
+    const VALUES: [Option<u8>; 256] = {
+        let (mut values, mut value) = ([None; 256], 0);
+        while value < 16 {
+            let digit = DIGITS[value as usize];
+            values[digit as usize] = Some(value);
+            values[digit.to_ascii_uppercase() as usize] = Some(value);
+            value += 1;
+        }
+        values
+    };
+    VALUES[usize::from(digit)]
 }
 
 /// Passes the hexadecimal digits of at most 32 bytes to `then`, without allocating: a book's state has a dozen of them.
 fn shown<T>(bytes: &[u8], then: impl FnOnce(&str) -> T) -> T {
-    const DIGITS: &[u8; 16] = b"0123456789abcdef";
     let mut text = [0; 64];
     for (pair, byte) in text.chunks_exact_mut(2).zip(bytes) {
         pair.copy_from_slice(&[DIGITS[usize::from(byte >> 4)], DIGITS[usize::from(byte & 15)]]);

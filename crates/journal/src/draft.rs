@@ -111,20 +111,25 @@ impl<O: Operation> Draft<O> {
     }
 
     fn add(&mut self, entries: Vec<Entry>) -> Result<(), RunError> {
-        let read = |entry: &Entry| {
+        // Operations are large, so they are parsed straight into their final place.
+        let earlier = self.arrived.len();
+        self.arrived.reserve(entries.len());
+        for entry in &entries {
             let (actor, seq) = (entry.actor, entry.head.seq);
-            let op = entry.body.read();
-            let op = op.map_err(|error| RunError::Unreadable { actor, seq, reason: error.to_string() })?;
-            Ok(Arrived { actor, seq, op })
-        };
-        let arrived = entries.iter().map(read).collect::<Result<Vec<Arrived<O>>, RunError>>()?;
+            match entry.body.read() {
+                Ok(op) => self.arrived.push(Arrived { actor, seq, op }),
+                Err(error) => {
+                    self.arrived.truncate(earlier);
+                    return Err(RunError::Unreadable { actor, seq, reason: error.to_string() });
+                }
+            }
+        }
         for entry in &entries {
             self.held.heads.insert(entry.actor, entry.head);
         }
-        for (actor, end) in arrived.iter().filter_map(|entry| entry.op.retires()) {
+        for (actor, end) in self.arrived[earlier..].iter().filter_map(|entry| entry.op.retires()) {
             self.held.retire(actor, end);
         }
-        self.arrived.extend(arrived);
         self.entries.extend(entries);
         Ok(())
     }
@@ -202,11 +207,13 @@ mod tests {
     #[test]
     fn a_run_that_can_not_be_read_leaves_the_others_alone() {
         let mut draft = draft();
-        let body = Body::write(&"no number").expect("a text is JSON");
-        let unreadable = Run::following(OTHER, Head::genesis(OTHER), vec![body]);
-        assert!(matches!(draft.accept_run(&unreadable, None), Err(RunError::Unreadable { seq: 1, .. })));
+        let bodies = [Body::write(&1), Body::write(&"no number")].map(|body| body.expect("JSON"));
+        let unreadable = Run::following(OTHER, Head::genesis(OTHER), bodies.into());
         assert_eq!(draft.accept_run(&run(ActorId::from_bits(3), &[7]), None), Ok(()));
-        assert_eq!(draft.arrived().len(), 1);
+        assert!(matches!(draft.accept_run(&unreadable, None), Err(RunError::Unreadable { seq: 2, .. })));
+        assert_eq!(draft.accept_run(&run(ActorId::from_bits(4), &[8]), None), Ok(()));
+        let actors: Vec<_> = draft.arrived().iter().map(|entry| entry.actor).collect();
+        assert_eq!(actors, [3, 4].map(ActorId::from_bits));
         assert!(!draft.held.heads.contains_key(&OTHER));
     }
 
