@@ -23,7 +23,8 @@ pub struct Overdrawn {
 #[derive(Clone, Debug)]
 pub struct Shelf {
     pub(crate) me: ActorId,
-    pub(crate) books: BTreeMap<ItemId, Book>,
+    /// A book is large, and the tree would copy it whenever it splits a node.
+    books: BTreeMap<ItemId, Box<Book>>,
     pub(crate) sales: BTreeMap<OrderId, Vec<KnownSale>>,
     pub(crate) advances: BTreeMap<OrderId, BTreeSet<FulfilmentStep>>,
     pub(crate) references: BTreeMap<String, Reference>,
@@ -90,7 +91,7 @@ impl Shelf {
 
     /// Adds a stored book.
     pub fn load_book(&mut self, book: Book) {
-        self.books.insert(book.state.id, book);
+        self.books.insert(book.state.id, Box::new(book));
     }
 
     /// Adds a stored sale.
@@ -110,11 +111,11 @@ impl Shelf {
 
     /// Returns the book, if it is known.
     pub fn book(&self, item: ItemId) -> Option<&Book> {
-        self.books.get(&item)
+        self.books.get(&item).map(Box::as_ref)
     }
 
     pub fn changed_books(&self) -> impl Iterator<Item = &Book> + Clone {
-        self.books.values().filter(|book| !book.changed_accounts.is_empty())
+        self.books.values().map(Box::as_ref).filter(|book| !book.changed_accounts.is_empty())
     }
 
     pub fn new_sales(&self) -> impl Iterator<Item = &KnownSale> {
@@ -193,11 +194,15 @@ impl Shelf {
     /// The first book that violates it. Only a bug leads here, and the batch must not be committed.
     pub fn check(&self) -> Result<(), Overdrawn> {
         let overdrawn = |book: &&Book| book.accounts.get(&self.me).is_some_and(|account| account.rights() < 0);
-        self.books.values().find(overdrawn).map_or(Ok(()), |book| Err(Overdrawn { item: book.state.id }))
+        self.books
+            .values()
+            .map(Box::as_ref)
+            .find(overdrawn)
+            .map_or(Ok(()), |book| Err(Overdrawn { item: book.state.id }))
     }
 
     fn touch(&mut self, item: ItemId) -> &mut Book {
-        self.books.entry(item).or_insert_with(|| Book::absent(item))
+        self.books.entry(item).or_insert_with(|| Box::new(Book::absent(item)))
     }
 
     fn note_reference(&mut self, name: String, reference: Reference) {
