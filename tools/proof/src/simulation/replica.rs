@@ -323,7 +323,7 @@ impl<M: Tables + 'static> Replica<M> {
             let run = self.disk.borrow().run_after(me, held, MAX_ENTRIES_PER_MESSAGE);
             let Some(run) = run else { continue };
             match world.call(self.node, peer, Ask::Push(vec![run]), REQUEST_TIMEOUT).await {
-                Ok(Answer::Heads(_, theirs)) => self.report(peer, None, &theirs),
+                Ok(Answer::Heads(actor, theirs)) => self.report(peer, actor, &theirs),
                 _ => world.executor.sleep(CATCH_UP_INTERVAL / 5).await,
             }
         }
@@ -346,7 +346,7 @@ impl<M: Tables + 'static> Replica<M> {
             }
             Ask::Push(runs) => {
                 drop(self.commit(world, runs.clone(), Vec::new()).await);
-                Some(Answer::Heads(None, self.shown()))
+                Some(Answer::Heads(self.me(), self.shown()))
             }
             _ => None,
         }
