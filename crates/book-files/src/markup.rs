@@ -77,7 +77,7 @@ pub(super) fn line_of(text: &str) -> String {
     from_html(text).map_or_else(|| unescaped_line(text), |plain| line(&plain))
 }
 
-/// A quick test, which most cells of a file fail.
+/// Whether the text has a `<` or an `&`. Most cells have neither.
 fn may_have_markup(text: &str) -> bool {
     memchr::memchr2(b'<', b'&', text.as_bytes()).is_some()
 }

@@ -53,7 +53,8 @@ pub(crate) fn without_remarks(pasted: &str) -> String {
 
 /// Computes the 13th digit. It makes the weighted sum of all digits a multiple of ten; every second digit has weight 3.
 fn check_digit(twelve: u64) -> u64 {
-    let (mut rest, mut sum) = (twelve, 0);
+    let mut rest = twelve;
+    let mut sum = 0;
     while rest > 0 {
         sum += rest % 10 * 3 + rest / 10 % 10;
         rest /= 100;
@@ -75,7 +76,8 @@ impl FromStr for Isbn {
     type Err = ValueError;
 
     fn from_str(text: &str) -> Result<Self, ValueError> {
-        let (mut digits, mut count) = ([0; 13], 0);
+        let mut digits = [0; 13];
+        let mut count = 0;
         for letter in text.trim().chars() {
             let digit = match letter {
                 '0'..='9' => letter.to_digit(10).map(u64::from),

@@ -21,7 +21,7 @@ fn parse<const N: usize>(text: &str) -> Result<[u8; N], InvalidHex> {
         return Err(InvalidHex { expected: 2 * N });
     }
     for (byte, pair) in bytes.iter_mut().zip(digits.chunks_exact(2)) {
-        let (Some(high), Some(low)) = (value(pair[0]), value(pair[1])) else {
+        let (Some(high), Some(low)) = (digit_value(pair[0]), digit_value(pair[1])) else {
             return Err(InvalidHex { expected: 2 * N });
         };
         *byte = high << 4 | low;
@@ -29,10 +29,11 @@ fn parse<const N: usize>(text: &str) -> Result<[u8; N], InvalidHex> {
     Ok(bytes)
 }
 
-/// Looks the digit up in a table, because the processor can't predict whether a random one is a letter.
-fn value(digit: u8) -> Option<u8> {
+/// Returns the value of a hexadecimal digit. A table is faster than a `match`, whose branches a hash makes unpredictable.
+fn digit_value(digit: u8) -> Option<u8> {
     const VALUES: [Option<u8>; 256] = {
-        let (mut values, mut value) = ([None; 256], 0);
+        let mut values = [None; 256];
+        let mut value = 0;
         while value < 16 {
             let digit = DIGITS[value as usize];
             values[digit as usize] = Some(value);

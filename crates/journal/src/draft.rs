@@ -111,7 +111,7 @@ impl<O: Operation> Draft<O> {
     }
 
     fn add(&mut self, entries: Vec<Entry>) -> Result<(), RunError> {
-        // Operations are large, so they are parsed straight into their final place.
+        // Operations are large, so a temporary list of them would be slow.
         let earlier = self.arrived.len();
         self.arrived.reserve(entries.len());
         for entry in &entries {
@@ -119,6 +119,7 @@ impl<O: Operation> Draft<O> {
             match entry.body.read() {
                 Ok(op) => self.arrived.push(Arrived { actor, seq, op }),
                 Err(error) => {
+                    // No entry of a refused run is accepted.
                     self.arrived.truncate(earlier);
                     return Err(RunError::Unreadable { actor, seq, reason: error.to_string() });
                 }

@@ -8,6 +8,9 @@ use crate::source::Row;
 use domain::message::{FileError, Message};
 use std::io::BufRead;
 
+/// A line of countless delimiters must not make the next row reserve much memory.
+const MAX_RESERVED_CELLS: usize = 32;
+
 /// Why the rest of a file can't be divided into rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Broken {
@@ -24,7 +27,7 @@ pub(crate) struct Delimited<R> {
     returned: bool,
     /// The buffer for the current cell. All rows use the same one.
     cell: Vec<u8>,
-    /// The number of cells in the previous row. The next one probably has as many.
+    /// The number of cells to reserve for the next row, which probably has as many as the previous one.
     width: usize,
 }
 
@@ -116,7 +119,7 @@ impl<R: BufRead> Delimited<R> {
             }
             self.input.consume(used);
             if is_over {
-                self.width = open.row.cells.len();
+                self.width = open.row.cells.len().min(MAX_RESERVED_CELLS);
                 return Ok(Some(open.row));
             }
         }

@@ -16,9 +16,9 @@ const SOME_ZEROS: usize = 3;
 /// # Errors
 /// The reason, with a remedy for numbers that a spreadsheet has shortened: `9.78E+12`.
 pub(crate) fn isbn(text: &str) -> Result<Isbn, Message> {
-    // Most files have plain digits.
-    if let Ok(isbn) = text.parse::<Isbn>()
-        && text.len() == 13
+    // Most cells have 13 digits and nothing else.
+    if text.len() == 13
+        && let Ok(isbn) = text.parse()
         && !has_zeros(text, ROUNDED_ZEROS)
     {
         return Ok(isbn);
