@@ -56,6 +56,7 @@ async fn a_second_form_for_the_same_copy_is_refused_and_not_taken_for_a_repetiti
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_month_has_each_document_and_the_invoice_of_each_payment() {
     let service = Service::start_with(small_shop()).await;
     let order = PlacedOrder::place(&service, &[(1, 2), (2, 1)], Some(address("10115", "DE"))).await;

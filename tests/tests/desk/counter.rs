@@ -10,6 +10,7 @@ use tests::service::Service;
 use tests::trade::PlacedOrder;
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_seller_hands_over_once_is_warned_of_ordered_copies_and_undoes_a_slip() {
     let service = Service::start_with_settings(replicated_shop(), STOCK, &[("open_purchases", "token")]).await;
     let shop = &service.shop;

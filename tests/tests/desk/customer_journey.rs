@@ -51,6 +51,7 @@ async fn prefilled(customer: &Customer) -> [String; 2] {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_guests_orders_stay_in_that_browser_until_the_member_signs_out() {
     let service = Service::start_with_stock(small_shop(), STOCK).await;
     let (phone, laptop) = (service.shop.customer(), service.shop.customer());

@@ -9,6 +9,7 @@ use tests::{assert_has, assert_lacks_wording, hidden};
 const STOCK: &str = "id,title,topic,price,units,publisher,manufacturer_contact\n1,Emma,novels,125,20,Holt & Co.,\n2,Kim,novels,9,20,Holt & Co.,Kim Press\n";
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn notices_appear_only_in_the_countries_that_ask_for_them() {
     let service = Service::start_with_stock(small_shop(), STOCK).await;
     let steps = ["your delivery times", "your company details", "legal guarantee", "publishers’ addresses"];

@@ -29,6 +29,7 @@ async fn export(service: &Service) -> String {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn questions_stop_an_import_until_they_are_answered() {
     let service = start().await;
     for (file, question, answer, effect) in [

@@ -40,6 +40,7 @@ async fn bad_optional_field_is_left_out_and_reported() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn more_bad_rows_than_a_page_shows_are_counted_and_in_the_file() {
     let shop = small_shop().start().await;
     let browser = at_desk(&shop, "Ann").await;

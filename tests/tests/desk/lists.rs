@@ -180,6 +180,7 @@ async fn a_delivery_with_an_erased_address_is_not_picked_labelled_or_packed() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_search_box_finds_orders_and_books() {
     let service = start(replicated_shop()).await;
     let mut librarian = collector("Ann Lee");

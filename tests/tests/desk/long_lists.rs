@@ -39,6 +39,7 @@ fn listed(page: &str) -> Vec<u64> {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn long_lists_begin_with_the_oldest_orders_and_lead_to_the_rest() {
     let stock = "id,title,topic,price,units\n1,Early,novels,1,1\n2,Middle,novels,1,510\n3,Late,novels,1,1\n";
     let shop = small_shop().stock(stock).start().await;

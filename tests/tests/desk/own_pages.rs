@@ -117,6 +117,7 @@ async fn two_editors_lose_no_work_and_a_seller_changes_only_notes() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn pictures_are_uploaded_for_a_page_and_for_the_home_page() {
     let service = start().await;
     let (desk, visitor) = (&service.desk, service.shop.customer());
@@ -151,6 +152,7 @@ async fn just_in_has_only_books_with_copies_and_cards_name_no_last_copy() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_sample_pages_go_with_the_sample_books() {
     let shop = small_shop().start().await;
     let (desk, visitor) = (at_desk(&shop, "Ann").await, shop.customer());

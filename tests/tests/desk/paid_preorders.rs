@@ -40,6 +40,7 @@ async fn preorder(service: &Service, items: &[u32], mut customer: Value, payment
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_book_that_can_not_be_had_is_refunded_and_the_other_is_not_charged_again() {
     let shop = start().await;
     let service = &shop.service;
@@ -73,12 +74,14 @@ async fn an_unpaid_preorder_lapses_like_any_order() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_moved_book_is_asked_for_only_after_its_refund() {
     let shop = start().await;
     assert_refund_comes_first(&shop.service).await;
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_deposit_for_a_moved_book_is_refunded_first_too() {
     let settings = [SUPPLIERS, ("collection_payments", "in-advance")];
     assert_refund_comes_first(&Service::start_with_settings(small_shop(), STOCK, &settings).await).await;

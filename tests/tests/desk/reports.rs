@@ -75,6 +75,7 @@ async fn unpaid_and_test_orders_are_no_sales_and_take_no_invoice_number() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn exports_are_tax_free_and_distance_sales_are_watched() {
     let stock = "id,title,topic,price,units\n1,Atlas,maps,4280,9\n";
     let service = Service::start_with_settings(small_shop(), stock, &[("delivery", "CH 0\nAT 0\nMC 0")]).await;

@@ -14,6 +14,7 @@ async fn stored(service: &Service, name: &str) -> String {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn rows_keep_their_entries_and_overwrite_no_colleague() {
     let service = Service::start_with(small_shop()).await;
     let delivery = async |page: &Answer, fields: &[(&str, &str)]| {

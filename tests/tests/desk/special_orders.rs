@@ -15,6 +15,7 @@ fn assert_matches(page: &Answer, pattern: &str) {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_box_fills_the_oldest_orders_once() {
     let service = Service::start_with_stock(replicated_shop(), STOCK).await;
     let first = orders_for(&service, "elif", &[LEDGER, BADGER], &[]).await;

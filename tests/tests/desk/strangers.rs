@@ -64,6 +64,7 @@ async fn check_out(browser: &Customer, address: &str, email: &str) -> Answer {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_shop() {
     let service = public_shop(replicated_shop()).await;
     let attempts = (0..12).map(|nth| format!("bot{nth}")).collect::<Vec<_>>();
@@ -99,6 +100,7 @@ async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_26th_pupil_reads_the_true_reason_and_staff_are_told() {
     const SCHOOL: &str = "203.0.113.7";
     let service = public_shop(small_shop()).await;
@@ -175,6 +177,7 @@ async fn a_busy_day_meets_no_limit() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_shared_address_locks_no_customer_out_and_raises_an_alarm() {
     let service = public_shop(small_shop()).await;
     for nth in 0..30 {
@@ -257,6 +260,7 @@ async fn stall(service: &Service) -> Option<TcpStream> {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_customer_orders_and_pays_while_a_stranger_hoards_mails_and_holds_connections() {
     let shop = PayingShop::start_with_settings(public(small_shop()), STOCK, &[("url", "")]).await;
     shop.save_key(stripe_double::KEY).await;

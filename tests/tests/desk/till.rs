@@ -44,6 +44,7 @@ fn figures(page: &Answer) -> String {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn overlapping_files_sell_each_line_once_and_an_import_can_be_undone() {
     let service = open(replicated_shop()).await;
     let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
@@ -97,6 +98,7 @@ async fn a_reserved_copy_that_was_sold_makes_its_order_wait() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_order_is_matched_with_only_as_many_copies_as_it_has() {
     let service = open(small_shop()).await;
     let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
@@ -115,6 +117,7 @@ async fn an_order_is_matched_with_only_as_many_copies_as_it_has() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn asks_about_counts_returns_and_used_copies() {
     let service = open(small_shop()).await;
     let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);

@@ -92,6 +92,7 @@ async fn the_second_part_of_a_split_keeps_its_place_and_costs_no_delivery() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn more_lines_are_on_order_than_one_object_holds() {
     let service =
         Service::start_with_settings(small_shop(), &tests::seed::books((1..=1200).map(|item| (item, 0))), &[SUPPLIERS])

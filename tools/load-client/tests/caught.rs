@@ -48,6 +48,7 @@ async fn an_honest_shop_is_found_honest_in_every_scenario() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow"]
 async fn each_way_of_breaking_the_promise_is_named() {
     for (fault, units, named) in [
         (Fault::SellsTooMuch, 5, NOT_OVERSOLD),

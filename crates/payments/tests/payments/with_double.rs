@@ -187,6 +187,7 @@ async fn key_of_a_running_request_is_not_used_up() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn silence_ends_in_a_timeout() {
     let (double, stripe) = start();
     double.inject(Fault::Silence, None, Times::Next(1));

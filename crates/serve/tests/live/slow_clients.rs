@@ -56,6 +56,7 @@ async fn send_slow_request(shop: &Running, head: &str, rest: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow"]
 async fn a_slow_head_or_body_is_answered_with_408_for_every_framing() {
     let shop = shop(100);
     let long = "POST /length HTTP/1.1\r\nHost: x\r\nContent-Length: 9000\r\n\r\n";

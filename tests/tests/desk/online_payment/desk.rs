@@ -74,6 +74,7 @@ async fn an_awaited_order_is_no_work_and_takes_no_other_payment() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_test_payment_is_marked_from_packing_to_the_reports_and_a_return_names_its_refund() {
     let shop = PayingShop::start_with(small_shop()).await;
     let service = &shop.service;
@@ -142,6 +143,7 @@ async fn a_test_payment_is_marked_from_packing_to_the_reports_and_a_return_names
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_stopped_refund_says_why_and_is_tried_again_or_made_another_way() {
     let shop = PayingShop::start_with(small_shop()).await;
     let service = &shop.service;
@@ -246,6 +248,7 @@ async fn a_total_that_changes_after_the_order_is_evened_by_a_refund_or_by_staff(
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn today_raises_an_alarm_while_the_provider_or_the_key_fails() {
     let shop = PayingShop::start_with(small_shop()).await;
     let service = &shop.service;

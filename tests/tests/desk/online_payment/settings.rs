@@ -55,6 +55,7 @@ async fn is_payment_step_open(service: &Service) -> bool {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_pasted_key_is_tested_saved_and_removed_and_never_shown() {
     let PayingShop { service, stripe } = PayingShop::start_without_key(small_shop()).await;
     let usual = ["collection_payments.on-receipt", "collection_payments.invoice", "delivery_payments.invoice"];

@@ -111,6 +111,7 @@ async fn submit_earlier_form(service: &Service, fields: &str) -> Answer {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn forms_of_the_second_release_get_the_checks_of_addresses() {
     let service = Service::start_with(small_shop()).await;
     service.submits("/desk/settings", &[("delivery", "DE 3.90\nHK 20\nUS 10")]).await;

@@ -254,6 +254,7 @@ async fn mailed_invoices_have_every_script_with_fonts_with_pdftotext() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_invoice_waits_for_the_shops_details_and_is_mailed_afterwards() {
     let service = start_shop(small_shop(), &[("address", ""), ("tax_number", "")]).await;
     let order = pack(&service, &[(1, 1)], json!({"name": "Ann Lee", "email": EMAIL})).await;

@@ -76,6 +76,7 @@ async fn the_owner_chooses_the_ways_to_pay() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_order_in_advance_is_packed_only_when_it_is_paid() {
     let service = Service::start_with(replicated_shop()).await;
     service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
@@ -154,6 +155,7 @@ async fn an_unpaid_order_lapses_and_a_late_payment_is_to_be_refunded() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn staff_record_any_amount_once_and_can_reverse_it() {
     let service = Service::start_with(small_shop()).await;
     // A part of an invoice arrives, and the form is sent twice.

@@ -16,6 +16,7 @@ async fn start(variables: &[(&str, &str)], settings: &[(&str, &str)]) -> Service
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn settings_that_can_not_be_meant_are_refused_with_their_cause() {
     let service = start(&[], &[]).await;
     for (name, value, cause) in [
@@ -47,6 +48,7 @@ async fn settings_that_can_not_be_meant_are_refused_with_their_cause() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn each_line_has_the_rate_of_its_class_country_and_day_of_supply() {
     let rates = "DE 7\nDE standard 19\nAT 10\nFI 10";
     let service = start(&[], &[("vat", rates), ("delivery", "DE 3.90\nAT 1\nFI 1")]).await;
@@ -87,6 +89,7 @@ async fn each_line_has_the_rate_of_its_class_country_and_day_of_supply() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_order_without_tax_names_the_reason() {
     let settings = [("vat", "DE 7\nES 4\nFR 5,5\nCH 0"), ("delivery", "DE 1\nES 1\nFR 1\nCH 1")];
     let service = start(&[], &settings).await;

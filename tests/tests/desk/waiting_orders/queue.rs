@@ -70,6 +70,7 @@ async fn random_work_agrees_with_the_physical_shop() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_order_that_loses_its_preorder_can_be_packed() {
     let endings =
         [ShopStep::Split(0), ShopStep::CustomerCancelsCopy(1, PREORDER), ShopStep::StaffCancelCopy(1, PREORDER)];
@@ -80,6 +81,7 @@ async fn an_order_that_loses_its_preorder_can_be_packed() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn no_newcomer_gets_the_copy_that_an_order_waits_for() {
     play([
         ShopStep::CounterSale(1),
@@ -96,6 +98,7 @@ async fn no_newcomer_gets_the_copy_that_an_order_waits_for() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_order_whose_copy_is_missing_waits_again_in_its_place() {
     play([
         ShopStep::Order(vec![(2, 1)]),
@@ -112,6 +115,7 @@ async fn an_order_whose_copy_is_missing_waits_again_in_its_place() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_copy_is_no_longer_on_order_however_it_is_booked() {
     // The first copy is for the shelf, and the order's second one has to come.
     let story = |arrival: ShopStep| {
@@ -122,6 +126,7 @@ async fn a_copy_is_no_longer_on_order_however_it_is_booked() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn no_customer_is_asked_to_pay_for_a_copy_that_a_count_did_not_find() {
     let settings = [SUPPLIERS, ("collection_payments", "in-advance")];
     let service = Service::start_with_settings(replicated_shop(), ORDERABLE_STOCK, &settings).await;

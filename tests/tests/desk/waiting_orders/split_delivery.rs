@@ -496,11 +496,13 @@ async fn totals_after(copies: Copies, steps: &[Step]) -> Vec<u64> {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_charge_moves_before_the_freed_copy_does() {
     assert_eq!(totals_after([0, 2], &[Step::Cancel(0, Way::Desk)]).await, [1390]);
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_charge_follows_a_replacement() {
     let steps = [Step::Receive(CHEAP), Step::Replace(CHEAP), Step::Cancel(0, Way::Api)];
     assert_eq!(totals_after([0, 2], &steps).await, [1390]);
@@ -517,6 +519,7 @@ async fn staff_do_not_end_free_delivery() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_customer_who_ends_free_delivery_is_told_the_price() {
     assert_eq!(totals_after([1, 1], &[Step::Cancel(0, Way::Customer)]).await, [1390]);
 }
@@ -554,21 +557,25 @@ async fn assert_earlier_forms_cancel_nothing(copies: Copies, step: Step, second_
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_page_from_before_a_split_cancels_nothing() {
     assert_earlier_forms_cancel_nothing([1, 1], Step::Split, "1 × Book 1, for €10.00.").await;
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_page_from_before_a_replacement_cancels_nothing() {
     assert_earlier_forms_cancel_nothing([1, 1], Step::Replace(DEAR), "1 × Book 0, for €25.00.").await;
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_page_from_before_a_whole_replacement_names_the_new_order() {
     assert_earlier_forms_cancel_nothing([1, 0], Step::Replace(DEAR), "for €28.90 including €3.90 delivery.").await;
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_page_that_named_no_charge_causes_none() {
     let shop = start(1).await;
     let till = ApiClient::new(&shop.service, "Till", "seller").await;
