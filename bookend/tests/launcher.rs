@@ -55,10 +55,11 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     // On a busy machine, there may be warnings about slow replicas.
     let logs = output_of(bookend(folder.0.path()).arg("logs"));
     let is_warning = |line: &&str| line.contains(r#""level":"WARN""#) || line.contains(r#""level":"ERROR""#);
-    let is_about_delay = |line: &str| line.contains("did not answer within") || line.contains(r#""problem":"expired""#);
-    let was_slow = logs.lines().filter(is_warning).any(is_about_delay);
+    let was_slow = logs.lines().filter(is_warning).any(|line| line.contains("did not answer within"));
     let is_about_start = |line: &str| line.contains("Connection refused") || line.contains("no-layout");
-    assert_eq!(logs.lines().filter(is_warning).find(|line| !was_slow || is_about_start(line)), None);
+    // A replica also warns when it refuses a request as too late. The caller repeats that request.
+    let mut warnings = logs.lines().filter(is_warning).filter(|line| !line.contains(r#""problem":"expired""#));
+    assert_eq!(warnings.find(|line| !was_slow || is_about_start(line)), None);
     let last_line = output_of(bookend(folder.0.path()).args(["logs", "orderA", "-n", "1"]));
     assert_eq!(serde_json::from_str::<Value>(&last_line).expect(&last_line)["replica"], "orderA");
     assert_other_folders_lead_to(&folder.0.path().canonicalize().expect("it exists"));
