@@ -1,5 +1,6 @@
 //! The current version works with the data of each release.
 
+mod offers;
 mod offsite_sample;
 
 use cluster::Tier;
@@ -220,14 +221,14 @@ async fn reads_note_and_fake_order(shop: &Cluster, expected: &Value) {
 }
 
 /// Opens the closed shop as a public one, because only that blocks the senders of fake orders.
-async fn lists_blocked_sender(shop: &Cluster, expected: &Value) {
+async fn lists_blocked_sender(shop: &Cluster, expected: &Value, last_day: &str) {
     let settings = fs::read_to_string(shop.files().env_cfg()).expect("it can be read");
     fs::write(shop.files().env_cfg(), format!("{settings}\nurl={}\n", shop.url("frontend")))
         .expect("it can be written");
     shop.opens().await;
     let desk = at_desk(shop, "Ann").await;
     let number = expected["fake_order"]["short_number"].as_str().expect("a text");
-    desk.wait_for_text("/desk/orders/blocked", &[number, "30 Jan", "Unblock"]).await;
+    desk.wait_for_text("/desk/orders/blocked", &[number, last_day, "Unblock"]).await;
 }
 
 /// Returns the rows of a CSV file as a list of objects.
@@ -339,16 +340,35 @@ async fn format_4(route: Route<'_>) {
 
 async fn format_5(route: Route<'_>) {
     let (shop, expected) = open_release("8bfe8b09", route).await;
+    works_as_since_format_5(&shop, &expected, route).await;
+    sells_and_passes_its_checks(&shop, 405).await;
+    lists_blocked_sender(&shop, &expected, "30 Jan").await;
+}
+
+async fn format_6(route: Route<'_>) {
+    let (shop, expected) = open_release("f35533ef", route).await;
+    works_as_since_format_5(&shop, &expected, route).await;
+    offers::reads_books(&shop, &expected).await;
+    offers::reads_codes_and_card(&shop, &expected).await;
+    // A restore freezes cards and limited codes.
+    if matches!(route, Route::Update) {
+        offers::spends_the_rest(&shop, &expected).await;
+    }
+    offers::remembers_the_till(&shop, &expected["till"]).await;
+    offers::charges_tax_by_zip_code(&shop, &expected["zip_rates"]).await;
+    sells_and_passes_its_checks(&shop, 405).await;
+    lists_blocked_sender(&shop, &expected, "2 Feb").await;
+}
+
+async fn works_as_since_format_5(shop: &Cluster, expected: &Value, route: Route<'_>) {
     if matches!(route, Route::OffsiteCopy) {
         let account = json!({"email": "increment@example.org", "password": expected["account"]["password"]});
         let customer = shop.customer();
         customer.send(customer.request(Method::POST, "/api/v1/session").json(&account)).await.has_status(200);
     }
-    reads_shop_window(&shop, &expected).await;
-    reads_note_and_fake_order(&shop, &expected).await;
-    works_as_since_format_4(&shop, &expected).await;
-    sells_and_passes_its_checks(&shop, 405).await;
-    lists_blocked_sender(&shop, &expected).await;
+    reads_shop_window(shop, expected).await;
+    reads_note_and_fake_order(shop, expected).await;
+    works_as_since_format_4(shop, expected).await;
 }
 
 async fn works_as_since_format_4(shop: &Cluster, expected: &Value) {
@@ -387,9 +407,8 @@ async fn data_of_format_5_opens_whole() {
 }
 
 #[tokio::test]
-#[ignore = "slow"]
-async fn offsite_copy_of_format_5_is_restored_whole() {
-    format_5(Route::OffsiteCopy).await;
+async fn data_of_format_6_opens_whole() {
+    format_6(Route::Update).await;
 }
 
 #[tokio::test]
@@ -403,7 +422,7 @@ async fn data_of_format_2_opens_whole_with_postgres() {
 }
 
 mod slow {
-    use super::{Route, format_1, format_2, format_3, format_4, format_5};
+    use super::{Route, format_1, format_2, format_3, format_4, format_5, format_6};
 
     #[tokio::test]
     #[ignore = "slow"]
@@ -413,26 +432,32 @@ mod slow {
 
     #[tokio::test]
     #[ignore = "slow"]
-    async fn data_of_format_2_is_backed_up_whole() {
+    async fn data_of_format_2_is_backed_up_whole_at_full_bounds() {
         format_2(Route::Backup).await;
     }
 
     #[tokio::test]
     #[ignore = "slow"]
-    async fn data_of_format_3_is_backed_up_whole() {
+    async fn data_of_format_3_is_backed_up_whole_at_full_bounds() {
         format_3(Route::Backup).await;
     }
 
     #[tokio::test]
     #[ignore = "slow"]
-    async fn data_of_format_4_is_backed_up_whole() {
+    async fn data_of_format_4_is_backed_up_whole_at_full_bounds() {
         format_4(Route::Backup).await;
     }
 
     #[tokio::test]
     #[ignore = "slow"]
-    async fn data_of_format_5_is_backed_up_whole() {
+    async fn data_of_format_5_is_backed_up_whole_at_full_bounds() {
         format_5(Route::Backup).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
+    async fn data_of_format_6_is_backed_up_whole() {
+        format_6(Route::Backup).await;
     }
 
     #[tokio::test]
@@ -451,5 +476,23 @@ mod slow {
     #[ignore = "slow"]
     async fn backup_file_of_data_format_5_is_restored_whole() {
         format_5(Route::BackupFile).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
+    async fn backup_file_of_data_format_6_is_restored_whole() {
+        format_6(Route::BackupFile).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
+    async fn offsite_copy_of_format_5_is_restored_whole() {
+        format_5(Route::OffsiteCopy).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
+    async fn offsite_copy_of_format_6_is_restored_whole() {
+        format_6(Route::OffsiteCopy).await;
     }
 }
