@@ -1,13 +1,10 @@
 //! The classic API, byte for byte: buying, and requests that must not buy.
 
+use crate::classic::{assert_failed, failed};
 use crate::stage::Stage;
 use domain::ItemId;
 use domain::sale::Refused;
 use reqwest::Method;
-
-fn failed(code: u16, message: &str) -> String {
-    format!(r#"{{"message":"{message}","status":"Failed","validation_code":{code}}}"#)
-}
 
 #[actix_web::test]
 async fn a_purchase_answers_the_published_bytes_and_its_replay_the_same() {
@@ -104,6 +101,9 @@ async fn a_bad_purchase_names_what_is_wrong_and_buys_nothing() {
         ("id=1&quantity=-1", "quantity"),
         ("id=1&quantity=101", "quantity"),
         ("id=1&quantity=", "quantity"),
+        ("id=1&quantity=1.5", "quantity"),
+        ("id=1&quantity=99999999999999999999", "quantity"),
+        ("id=1&quantity=%EF%BC%91", "quantity"),
         ("id=1&quantty=5", "quantty"),
         ("id=one", "id"),
     ] {
@@ -111,9 +111,29 @@ async fn a_bad_purchase_names_what_is_wrong_and_buys_nothing() {
         assert_eq!(answer.status, 422, "{query}");
         assert!(answer.body.contains(field), "{query}: {}", answer.body);
     }
+    let post = |path: &str, media: &str, body: &str| {
+        Stage::send(stage.request(Method::POST, path).header("Content-Type", media).body(body.to_owned()))
+    };
+    for (body, code, words) in [
+        (r#"{"id":1"#, 400, "JSON"),
+        ("\u{feff}nonsense", 400, "JSON"),
+        ("{}", 400, "id"),
+        (r#"{"id":1,"qauntity":2}"#, 422, "qauntity"),
+        (r#"{"id":"one"}"#, 422, "id"),
+        (r#"{"id":{}}"#, 422, "id"),
+        (r#"{"id":1,"quantity":-1}"#, 422, "quantity"),
+        (r#"{"id":1,"quantity":1.5}"#, 422, "quantity"),
+        (r#"{"id":1,"quantity":true}"#, 422, "quantity"),
+        ("[1]", 422, ""),
+    ] {
+        assert_failed(&post("/buy", "application/json", body).await, code, words);
+    }
+    assert_failed(&Stage::send(stage.request(Method::POST, "/buy")).await, 400, "id");
+    assert_failed(&post("/buy?id=1", "application/x-www-form-urlencoded", "id=2").await, 422, "id");
+    assert_failed(&post("/buy", "text/xml", "<id>1</id>").await, 415, "application/json");
     let long = "x".repeat(256);
     for key in ["", "two words", &long] {
-        assert_eq!(stage.buy(1, key).await.status, 422, "{key:?}");
+        assert_failed(&stage.buy(1, key).await, 422, "Idempotency-Key");
     }
     let two = stage.request(Method::POST, "/buy?id=1").header("Idempotency-Key", "a").header("Idempotency-Key", "b");
     assert_eq!(Stage::send(two).await.status, 422);
@@ -125,6 +145,7 @@ async fn a_bad_purchase_names_what_is_wrong_and_buys_nothing() {
 async fn prefetches_and_requests_from_other_sites_buy_nothing() {
     let stage = Stage::open().await;
     for (name, value) in [
+        ("Sec-Purpose", "prefetch"),
         ("Sec-Purpose", "prefetch;prerender"),
         ("Purpose", "prefetch"),
         ("Sec-Fetch-Site", "cross-site"),
@@ -136,12 +157,17 @@ async fn prefetches_and_requests_from_other_sites_buy_nothing() {
         for method in [Method::GET, Method::POST] {
             let answer = Stage::send(stage.request(method.clone(), "/buy?id=1").header(name, value)).await;
             assert_eq!(answer.status, 403, "{method} {name}: {value}");
-            assert!(answer.body.contains("\"status\":\"Failed\""), "{}", answer.body);
+            assert_failed(&answer, 403, "buy");
+            assert_eq!(answer.header("cache-control"), "no-store");
         }
     }
     let head = Stage::send(stage.request(Method::HEAD, "/buy?id=1")).await;
     assert_eq!(head.status, 405);
     assert!(stage.world.purchases.lock().expect("no panic").is_empty());
+    for site in ["same-origin", "none"] {
+        let answer = Stage::send(stage.request(Method::GET, "/buy?id=1").header("Sec-Fetch-Site", site)).await;
+        assert_eq!(answer.status, 200, "{site}: {answer:?}");
+    }
 }
 
 #[actix_web::test]

@@ -11,11 +11,11 @@ fn found(items: &[&str]) -> String {
     format!(r#"{{"item":[{}],"message":{{}},"status":"Success","validation_code":200}}"#, items.join(","))
 }
 
-fn failed(code: u16, message: &str) -> String {
+pub(crate) fn failed(code: u16, message: &str) -> String {
     format!(r#"{{"message":"{message}","status":"Failed","validation_code":{code}}}"#)
 }
 
-fn assert_failed(answer: &Answer, code: u16, words: &str) {
+pub(crate) fn assert_failed(answer: &Answer, code: u16, words: &str) {
     assert_eq!(answer.status, code, "{answer:?}");
     assert_eq!(answer.header("content-type"), "application/json");
     let body: serde_json::Value = serde_json::from_str(&answer.body).expect("JSON");
@@ -70,20 +70,31 @@ async fn a_parameter_that_is_missing_is_400_and_one_of_the_wrong_kind_422_naming
     assert_failed(&stage.get("/search").await, 400, "topic");
     assert_failed(&stage.get("/lookup").await, 400, "id");
     assert_failed(&stage.get("/buy").await, 400, "id");
-    for id in ["abc", "-1", "", "99999999999999", "1.5", "%E4%B8%80", "1%00"] {
+    for id in
+        ["abc", "-1", "", "99999999999999999999999", "99999999999999", "1.5", "0x1", "1e3", "%EF%BC%91", "1%00", "%22"]
+    {
         assert_failed(&stage.get(&format!("/lookup?id={id}")).await, 422, "id");
         assert_failed(&stage.get(&format!("/search?id={id}")).await, 422, "id");
         assert_failed(&stage.get(&format!("/buy?id={id}")).await, 422, "id");
     }
-    for path in ["/search?topic=x&limit=0", "/search?topic=x&limit=many", "/search?topic=x&limit=100000"] {
-        assert_failed(&stage.get(path).await, 422, "limit");
+    for limit in ["0", "-1", "many", "1001", "1.5", ""] {
+        assert_failed(&stage.get(&format!("/search?topic=x&limit={limit}")).await, 422, "limit");
     }
-    assert_failed(&stage.get("/search?topic=x&cursor=5").await, 422, "cursor");
+    for cursor in ["", "5", "nonsense", "ffffffffff", "%E2%98%83"] {
+        assert_failed(&stage.get(&format!("/search?topic=x&cursor={cursor}")).await, 422, "cursor");
+    }
+    assert_failed(&stage.get("/search?q=").await, 422, "q");
     assert_failed(&stage.get("/search?q=%20").await, 422, "q");
     assert_failed(&stage.get(&format!("/search?q={}", "x".repeat(600))).await, 422, "q");
     assert_failed(&stage.get("/lookup?id=1&id=2").await, 422, "twice");
-    let broken = stage.request(Method::GET, "/search").header("Content-Type", "application/json").body("{\"topic\":");
-    assert_failed(&Stage::send(broken).await, 400, "JSON");
+    for (path, body, code, words) in [
+        ("/search", r#"{"topic":"#, 400, "JSON"),
+        ("/search", r#"{"topic":7}"#, 422, "topic"),
+        ("/lookup", r#"{"id":[1]}"#, 422, "id"),
+    ] {
+        let request = stage.request(Method::GET, path).header("Content-Type", "application/json").body(body);
+        assert_failed(&Stage::send(request).await, code, words);
+    }
 }
 
 #[actix_web::test]
@@ -154,9 +165,13 @@ async fn errors_under_api_paths_are_json_for_every_client() {
     let stage = Stage::open().await;
     for accept in ["*/*", "text/html"] {
         let send = |method, path: &str| Stage::send(stage.request(method, path).header("Accept", accept));
-        let wrong_method = send(Method::DELETE, "/search").await;
-        assert_failed(&wrong_method, 405, "DELETE");
-        assert!(wrong_method.header("allow").contains("GET"), "{wrong_method:?}");
+        for (method, path) in
+            [(Method::DELETE, "/lookup?id=1"), (Method::PUT, "/search"), (Method::DELETE, "/buy?id=1")]
+        {
+            let answer = send(method.clone(), path).await;
+            assert_failed(&answer, 405, method.as_str());
+            assert!(answer.header("allow").contains("GET"), "{answer:?}");
+        }
         assert_failed(&send(Method::GET, "/lookup?id=x").await, 422, "id");
         let large = stage.request(Method::POST, "/buy").header("Accept", accept).body("x".repeat(20_000));
         assert_failed(&Stage::send(large).await, 413, "larger");

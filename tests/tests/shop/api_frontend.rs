@@ -1,10 +1,10 @@
-//! The published bookstore API of the frontend: every call and status, with exact bodies.
+//! The published bookstore API, with real catalogs and order replicas. What the frontend decides by itself, such as the forms of
+//! a request and its errors, is tested in `frontend/tests/storefront`.
 
-use reqwest::Method;
 use serde_json::json;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
-use tests::{Answer, Bought, Cluster, Customer, assert_has, seed};
+use tests::{Answer, Cluster, assert_has, seed};
 
 const FOUND: Duration = Duration::from_secs(10);
 
@@ -16,19 +16,14 @@ fn found(items: &[&str]) -> String {
     format!(r#"{{"item":[{}],"message":{{}},"status":"Success","validation_code":200}}"#, items.join(","))
 }
 
-/// Sends a request with a body of this media type. Here, GET requests may have one.
-async fn with_body(customer: &Customer, method: Method, path: &str, media: &str, body: &str) -> Answer {
-    let request = customer.request(method, path).header("Content-Type", media);
-    customer.send(request.body(body.to_owned())).await
-}
-
 #[tokio::test]
-async fn a_search_by_topic_finds_its_books_in_the_published_envelope_and_order() {
+async fn books_are_found_by_id_topic_and_words_page_by_page() {
     let shop = Cluster::start().await;
     let customer = shop.customer();
-    for path in ["/search?topic=distributed%20systems", "/search?topic=distributed+systems"] {
-        customer.get(path).await.is(200, &found(&[GOOD_GRADE, RPCS]));
-    }
+    customer.get("/lookup?id=2").await.is(200, &found(&[RPCS]));
+    customer.get(&format!("/lookup?id={NO_BOOK}")).await.fails(404, &NO_BOOK.to_string());
+
+    customer.get("/search?topic=distributed%20systems").await.is(200, &found(&[GOOD_GRADE, RPCS]));
     for unknown in ["/search?topic=no%20such%20topic", "/search?topic=distributed", "/search?topic=%E6%9C%AC%E2%98%83"]
     {
         customer.get(unknown).await.is(200, &found(&[]));
@@ -36,22 +31,6 @@ async fn a_search_by_topic_finds_its_books_in_the_published_envelope_and_order()
     let novels: Vec<u32> = customer.searches("novels").await.expect("found").iter().map(|item| item.id.0).collect();
     assert!(novels.len() > 10 && novels.is_sorted(), "all novels by id: {novels:?}");
 
-    // Parameters can also be in the body, even of a GET request.
-    let json = "application/json";
-    let by_topic = with_body(&customer, Method::GET, "/search", json, r#"{"topic":"distributed systems"}"#).await;
-    by_topic.is(200, &found(&[GOOD_GRADE, RPCS]));
-    with_body(&customer, Method::GET, "/search", json, r#"{"id":2}"#).await.is(200, &found(&[RPCS]));
-
-    // HEAD returns the headers of the same answer.
-    let head = customer.send(customer.request(Method::HEAD, "/search?topic=novels")).await;
-    assert_eq!((head.status, head.text.as_str()), (200, ""));
-    assert_eq!(head.header("content-type"), "application/json");
-}
-
-#[tokio::test]
-async fn a_search_by_words_looks_in_titles_and_authors_and_goes_on_page_by_page() {
-    let shop = Cluster::start().await;
-    let customer = shop.customer();
     shop.wait_for_search_index(FOUND).await;
     customer.get("/search?q=rpcs%20dummies").await.is(200, &found(&[RPCS]));
     let austen = customer.get("/search?q=AUSTEN").await;
@@ -81,71 +60,18 @@ async fn a_search_by_words_looks_in_titles_and_authors_and_goes_on_page_by_page(
 }
 
 #[tokio::test]
-async fn lookup_finds_one_book_and_explains_bad_requests() {
-    let shop = Cluster::start().await;
-    let customer = shop.customer();
-    customer.get("/lookup?id=2").await.is(200, &found(&[RPCS]));
-    with_body(&customer, Method::GET, "/lookup", "application/json", r#"{"id":2}"#).await.is(200, &found(&[RPCS]));
-    let head = customer.send(customer.request(Method::HEAD, "/lookup?id=2")).await;
-    assert_eq!((head.status, head.text.as_str()), (200, ""));
-
-    customer.get(&format!("/lookup?id={NO_BOOK}")).await.fails(404, &NO_BOOK.to_string());
-    customer.get("/lookup").await.fails(400, "id");
-    customer.get("/search").await.fails(400, "topic");
-    let wrong = ["abc", "-1", "1.5", "0x1", "1e3", "99999999999999999999999", "%EF%BC%91", "1%00", "%22"];
-    for id in wrong {
-        customer.get(&format!("/lookup?id={id}")).await.fails(422, "id");
-        customer.get(&format!("/search?id={id}")).await.fails(422, "id");
-    }
-    for limit in ["0", "-1", "abc", "1001", "1.5", ""] {
-        customer.get(&format!("/search?topic=novels&limit={limit}")).await.fails(422, "limit");
-    }
-    for cursor in ["", "0", "nonsense", "ffffffffff", "%E2%98%83"] {
-        customer.get(&format!("/search?topic=novels&cursor={cursor}")).await.fails(422, "cursor");
-    }
-    customer.get("/search?q=").await.fails(422, "q");
-    customer.get(&format!("/search?q={}", "x".repeat(5_000))).await.fails(422, "q");
-    let json = "application/json";
-    with_body(&customer, Method::GET, "/search", json, "{").await.fails(400, "json");
-    with_body(&customer, Method::GET, "/search", json, r#"{"topic":7}"#).await.fails(422, "topic");
-    with_body(&customer, Method::GET, "/lookup", json, r#"{"id":[1]}"#).await.fails(422, "id");
-    for (method, path) in
-        [(Method::DELETE, "/lookup?id=1"), (Method::PUT, "/search?topic=novels"), (Method::DELETE, "/buy?id=1")]
-    {
-        let answer = customer.send(customer.request(method, path)).await;
-        answer.fails(405, "not possible");
-        assert!(answer.header("allow").contains("GET"), "{path} says what is allowed: {:?}", answer.headers);
-    }
-}
-
-#[tokio::test]
-async fn a_buy_by_get_form_json_or_query_answers_the_published_body_and_takes_a_unit() {
+async fn a_buy_answers_the_published_body_and_takes_its_units() {
     let stock = BTreeMap::from([(1, 15), (3, 1_000)]);
     let shop = Cluster::pairs().in_files().stock(seed::books(stock.clone())).start().await;
     let customer = shop.customer();
     let mut orders = shop.connect_order_replicas(3).await;
-    let form = "application/x-www-form-urlencoded";
-    let by_get = customer.get("/buy?id=1").await;
-    assert_eq!(by_get.header("cache-control"), "no-store");
-    let answers = [
-        (1, by_get),
-        (1, with_body(&customer, Method::POST, "/buy?id=1", form, "").await),
-        (1, with_body(&customer, Method::POST, "/buy", form, "id=1").await),
-        (2, with_body(&customer, Method::POST, "/buy", form, "id=1&quantity=2").await),
-        (1, with_body(&customer, Method::POST, "/buy", "application/json", r#"{"id":1}"#).await),
-        (3, with_body(&customer, Method::POST, "/buy", "application/json", r#"{"id":1,"quantity":3}"#).await),
-        (2, with_body(&customer, Method::POST, "/buy?id=1&quantity=2", form, "").await),
-    ];
     let mut numbers = Vec::new();
-    let mut keys = BTreeSet::new();
-    for (quantity, answer) in answers {
-        assert!(keys.insert(answer.header("idempotency-key").to_owned()), "a key of its own: {answer}");
-        let bought = Bought::from_answer(1, quantity, answer).expect("enough units are in stock");
+    for quantity in [1, 2, 3, 5] {
+        let bought = customer.buys(1, quantity).await.expect("enough units are in stock");
         assert_eq!(bought.copies, 2, "both order replicas have it: {}", bought.answer);
         numbers.push(bought.number);
         orders.push(bought);
     }
-    assert!(!keys.contains(""), "the answer has the generated key");
     assert!(numbers.is_sorted_by(|one, next| one < next), "numbers rise with time: {numbers:?}");
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 15 - 11);
     shop.assert_only_orders(&orders).await;
@@ -171,71 +97,6 @@ async fn what_is_sold_out_unknown_or_too_much_is_refused_in_the_published_words(
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 2);
     let last = customer.buys(1, 2).await.expect("both");
     shop.assert_only_orders(&[first, last]).await;
-}
-
-#[tokio::test]
-async fn a_bad_buy_is_refused_by_name_and_changes_nothing() {
-    let shop = Cluster::start().await;
-    let customer = shop.customer();
-    customer.get("/buy").await.fails(400, "id");
-    customer.send(customer.request(Method::POST, "/buy")).await.fails(400, "id");
-    for id in ["abc", "-1", "1.5", "", "99999999999999999999", "%E2%91%A0"] {
-        customer.get(&format!("/buy?id={id}")).await.fails(422, "id");
-    }
-    for quantity in ["0", "-1", "101", "1.5", "abc", "", "99999999999999999999", "%EF%BC%91"] {
-        customer.get(&format!("/buy?id=1&quantity={quantity}")).await.fails(422, "quantity");
-    }
-    for (body, status, words) in [
-        ("{", 400, "json"),
-        (r#"{"id":1"#, 400, "json"),
-        ("\u{feff}nonsense", 400, "json"),
-        ("{}", 400, "id"),
-        (r#"{"id":1,"colour":"red"}"#, 422, "colour"),
-        (r#"{"id":1,"qauntity":2}"#, 422, "qauntity"),
-        (r#"{"id":"one"}"#, 422, "id"),
-        (r#"{"id":{}}"#, 422, "id"),
-        (r#"{"id":1,"quantity":-1}"#, 422, "quantity"),
-        (r#"{"id":1,"quantity":1.5}"#, 422, "quantity"),
-        (r#"{"id":1,"quantity":true}"#, 422, "quantity"),
-        ("[1]", 422, ""),
-    ] {
-        with_body(&customer, Method::POST, "/buy", "application/json", body).await.fails(status, words);
-    }
-    with_body(&customer, Method::POST, "/buy?id=1", "application/x-www-form-urlencoded", "id=2").await.fails(422, "id");
-    with_body(&customer, Method::POST, "/buy", "text/xml", "<id>1</id>").await.fails(415, "application/json");
-    let large = format!(r#"{{"id":1,"quantity":1,"padding":"{}"}}"#, "x".repeat(200_000));
-    with_body(&customer, Method::POST, "/buy", "application/json", &large).await.fails(413, "larger");
-    for key in ["", "two words", &"x".repeat(256)] {
-        let request = customer.request(Method::POST, "/buy?id=1").header("Idempotency-Key", key);
-        customer.send(request).await.fails(422, "idempotency-key");
-    }
-    assert_eq!(customer.looks_up(1).await.expect("it is there").count, 20);
-    assert_eq!(shop.orders("orderA").await.expect("listed").len(), 0);
-}
-
-#[tokio::test]
-async fn looking_ahead_another_site_and_a_head_never_buy() {
-    let shop = Cluster::start().await;
-    let customer = shop.customer();
-    for (name, value) in [
-        ("Sec-Purpose", "prefetch"),
-        ("Sec-Purpose", "prefetch;prerender"),
-        ("Purpose", "prefetch"),
-        ("Sec-Fetch-Site", "cross-site"),
-        ("Sec-Fetch-Site", "same-site"),
-    ] {
-        let answer = customer.send(customer.request(Method::GET, "/buy?id=1").header(name, value)).await;
-        answer.fails(403, "buy");
-        assert_eq!(answer.header("cache-control"), "no-store");
-    }
-    let head = customer.send(customer.request(Method::HEAD, "/buy?id=1")).await;
-    assert!(head.status >= 400, "{head}");
-    assert_eq!(customer.looks_up(1).await.expect("it is there").count, 20);
-    for site in ["same-origin", "none"] {
-        let answer = customer.send(customer.request(Method::GET, "/buy?id=1").header("Sec-Fetch-Site", site)).await;
-        Bought::from_answer(1, 1, answer).expect("the request is not cross-site");
-    }
-    assert_eq!(customer.looks_up(1).await.expect("it is there").count, 18);
 }
 
 #[tokio::test]
