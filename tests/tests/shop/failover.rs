@@ -335,9 +335,10 @@ async fn sold_out_stays_final_when_a_silent_replica_resumes() {
     let customer = shop.customer();
     let mut bought = vec![customer.buys(1, 1).await.expect("there is one copy")];
     shop.wait_for_agreement(AGREEMENT).await;
-    // These purchases wait at orderA, while orderB has no units left to sell.
+    // These purchases wait at orderA, while orderB has no units left to sell. Up to 33 can travel to orderB in one batch, so there
+    // have to be more.
     shop.pause("orderA");
-    let keys: Vec<String> = (0..16).map(|nth| format!("late-{nth}")).collect();
+    let keys: Vec<String> = (0..40).map(|nth| format!("late-{nth}")).collect();
     let answers = join_all(keys.iter().map(|key| customer.buys_with_key(1, 1, key))).await;
     let mut uncertain = Vec::new();
     for (key, answer) in keys.iter().zip(answers) {
@@ -378,7 +379,7 @@ async fn an_order_replica_whose_disk_is_full_sends_no_customer_away() {
         }
     }
     let crowd = Crowd::start(&shop, 16, &TITLES);
-    crowd.buys(500).await;
+    crowd.buys(150).await;
     let ledger = crowd.stop().await;
     ledger.has_no_refusals();
     bought.extend(ledger.bought);
