@@ -2,9 +2,9 @@
 //!
 //! A state of a page needs all rules once. Another width or colour scheme needs only those that depend on styles.
 
-use super::{Browser, SHOWN_WITHIN, Scheme};
+use super::{Browser, Engine, SHOWN_WITHIN, Scheme};
 use crate::wait_until;
-use serde_json::{Value, json};
+use serde_json::json;
 
 const AXE: &str = include_str!("../../axe/axe.min.js");
 const AUDIT: &str = include_str!("audit.js");
@@ -12,6 +12,11 @@ const AUDIT: &str = include_str!("audit.js");
 /// The rules that another width or colour scheme can break: styles change colours, hide labels and make tables scroll.
 const STYLE_RULES: [&str; 6] =
     ["color-contrast", "link-in-text-block", "scrollable-region-focusable", "button-name", "link-name", "label"];
+
+/// Loads axe into the page, or returns null if the page lacks its source.
+const LOAD_AXE: &str = "
+    if (!('loadAxe' in window)) return null;
+    if (!('axe' in window)) loadAxe();";
 
 /// Waits until no colour or size of the page changes any more.
 const WAIT_FOR_TRANSITIONS: &str = "
@@ -83,10 +88,25 @@ impl Browser<'_> {
 
     /// Returns the violations of these rules, or of all.
     async fn run_axe(&self, rules: Option<&[&str]>) -> Vec<String> {
-        if self.runs("return 'axe' in window", &[]).await == Value::Bool(false) {
-            self.runs(AXE, &[]).await;
+        let script = format!("{LOAD_AXE}\n{WAIT_FOR_TRANSITIONS}\n{AUDIT}");
+        let mut violations = self.runs(&script, &[json!(rules)]).await;
+        if violations.is_null() {
+            self.install_axe().await;
+            violations = self.runs(&script, &[json!(rules)]).await;
         }
-        let violations = self.runs(&format!("{WAIT_FOR_TRANSITIONS}\n{AUDIT}"), &[json!(rules)]).await;
         serde_json::from_value(violations).expect("a list of texts")
+    }
+
+    /// Gives the open page the function `loadAxe`. Chromium also gives it to the tab's later pages, and then reuses the code that it
+    /// has compiled.
+    async fn install_axe(&self) {
+        let source = format!("window.loadAxe = () => {{ {AXE}\n}};");
+        match self.driver.engine() {
+            Engine::Chromium => {
+                let script = json!({"source": source, "runImmediately": true});
+                self.cdp("Page.addScriptToEvaluateOnNewDocument", script).await
+            }
+            Engine::Firefox => self.runs(&source, &[]).await,
+        };
     }
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Start options of Chromium. They also stop its background requests to other hosts.
-const FLAGS: [&str; 15] = [
+const FLAGS: [&str; 17] = [
     "--headless",
     "--accept-lang=en",
     // Connects Chromium with chromedriver by a pipe, so that it exits if chromedriver does.
@@ -22,8 +22,12 @@ const FLAGS: [&str; 15] = [
     // The browser's own toolbars and popups take a third of its processor time.
     "--kiosk",
     "--screen-info={1000x1000}",
+    // Without `RenderDocument`, the next page reuses the frame of the last one, which saves a fifth of its load time.
     "--disable-features=InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,\
-     PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
+     PreloadTopChromeWebUI,SpareRendererForSitePerProcess,RenderDocument",
+    // Each of these saves a process.
+    "--in-process-gpu",
+    "--enable-features=NetworkServiceInProcess2",
 ];
 
 /// Host of a proxy that does not exist. Firefox uses it for all requests to hosts other than the shop, so they fail.

@@ -9,6 +9,7 @@ const MAX_PRESSES: usize = 400;
 
 /// Returns the focused element and whether its focus is visible, or null if no element has the focus. The element needs an
 /// outline, and a part of it must be in the window and not covered: browsers do not always scroll to show all of it.
+/// `arguments[0]` is a selector that the element may match.
 const FOCUS: &str = "
     const at = document.activeElement;
     if (!at || at === document.body || at === document.documentElement) return null;
@@ -24,6 +25,7 @@ const FOCUS: &str = "
         what: at.cloneNode(false).outerHTML + (at.textContent ?? '').trim().slice(0, 40),
         place: [...document.querySelectorAll('*')].indexOf(at),
         rim: outlineStyle !== 'none' && parseFloat(outlineWidth) >= 1,
+        isTarget: at.matches(arguments[0]),
         inView: [...at.getClientRects()].some(shows),
     };";
 
@@ -49,6 +51,8 @@ pub struct Focus {
     pub what: String,
     /// Its index among all elements of the page.
     pub place: u64,
+    /// Whether it is the element that the test is looking for.
+    is_target: bool,
 }
 
 impl Browser<'_> {
@@ -76,17 +80,19 @@ impl Browser<'_> {
         self.post("/actions", json!({"actions": [{"type": "key", "id": "keyboard", "actions": actions}]})).await;
     }
 
-    /// Returns the focused element, or `None` if no element has the focus.
+    /// Without a screen, Chromium treats its window as inactive once another page has loaded, and then shows no outline.
+    async fn activate_window(&self) {
+        if self.driver.engine() == Engine::Chromium {
+            self.cdp("Emulation.setFocusEmulationEnabled", json!({"enabled": true})).await;
+        }
+    }
+
+    /// Returns the focused element of an active window, or `None` if no element has the focus.
     ///
     /// # Panics
     /// If the focus is not visible.
-    pub async fn focus(&self) -> Option<Focus> {
-        if self.driver.engine() == Engine::Chromium {
-            // Without a screen, Chromium treats its window as inactive once another page has loaded, and then shows no
-            // outline.
-            self.cdp("Emulation.setFocusEmulationEnabled", json!({"enabled": true})).await;
-        }
-        let result = self.runs_sync(FOCUS, &[]).await;
+    async fn focus(&self, target: &str) -> Option<Focus> {
+        let result = self.runs_sync(FOCUS, &[json!(target)]).await;
         if result.is_null() {
             return None;
         }
@@ -96,7 +102,7 @@ impl Browser<'_> {
             self.address().await
         );
         let what = result["what"].as_str().unwrap_or_default().to_owned();
-        Some(Focus { what, place: result["place"].as_u64().unwrap_or_default() })
+        Some(Focus { what, place: result["place"].as_u64().unwrap_or_default(), is_target: result["isTarget"] == true })
     }
 
     /// Whether an element that matches has the focus.
@@ -111,7 +117,8 @@ impl Browser<'_> {
             if self.has_focus(selector).await { Ok(()) } else { Err(self.address().await) }
         })
         .await;
-        self.focus().await;
+        self.activate_window().await;
+        self.focus(selector).await;
     }
 
     /// Presses Tab, or Shift and Tab, until the first matching element has the focus. The focus must be visible at every
@@ -121,11 +128,12 @@ impl Browser<'_> {
     /// If the focus does not reach the element.
     pub async fn walks_to(&self, selector: &str) {
         let Some(key) = self.key_towards(selector).await else { return };
+        self.activate_window().await;
         let mut stops = Vec::new();
         for _ in 0..MAX_PRESSES {
             self.presses(key).await;
-            let Some(focus) = self.focus().await else { break };
-            if self.has_focus(selector).await {
+            let Some(focus) = self.focus(selector).await else { break };
+            if focus.is_target {
                 return;
             }
             stops.push(focus.what);
@@ -158,11 +166,12 @@ impl Browser<'_> {
     /// # Panics
     /// If the focus does not leave the page or is not visible.
     pub async fn stops(&self, key: Key) -> Vec<Focus> {
-        let begin = self.focus().await;
+        self.activate_window().await;
+        let begin = self.focus("*").await;
         let mut stops: Vec<Focus> = Vec::new();
         loop {
             self.presses(key).await;
-            let Some(focus) = self.focus().await else { break };
+            let Some(focus) = self.focus("*").await else { break };
             // A browser that shows only the page continues at the page's other end.
             if begin.as_ref().or(stops.first()) == Some(&focus) {
                 break;

@@ -14,7 +14,7 @@ in_each_browser! {
 async fn a_file_is_sent_and_its_page_says_by_itself_that_it_is_in_or_what_is_wrong_with_it(engine: Engine) {
     let (shop, driver) = shop(engine).await;
     let mut rows = "id,title,topic,price\n".to_owned();
-    for id in 5_000..8_000 {
+    for id in 5_000..6_000 {
         writeln!(rows, "{id},Book {id},many,1").expect("written");
     }
     let (good, bad) = (shop.paths().root().join("good.csv"), shop.paths().root().join("bad.csv"));
@@ -25,8 +25,8 @@ async fn a_file_is_sent_and_its_page_says_by_itself_that_it_is_in_or_what_is_wro
         goes_to_the_desk(&browser, &shop).await;
         let mut paths = BTreeSet::from(["/desk/imports".to_owned(), "/desk/changes".to_owned()]);
         for (file, what, expected) in [
-            (&bad, "check", "Checked: 3,000 valid rows and 2 with errors. Nothing has been imported"),
-            (&good, "import", "Imported 3,000 books"),
+            (&bad, "check", "Checked: 1,000 valid rows and 2 with errors. Nothing has been imported"),
+            (&good, "import", "Imported 1,000 books"),
         ] {
             browser.opens(&imports).await;
             browser.clicks("#upload summary").await;

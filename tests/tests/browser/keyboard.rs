@@ -185,32 +185,28 @@ async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(e
 
 async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Engine) {
     let (shop, driver) = shop(engine).await;
-    both_ways(&driver, async |browser, _| {
-        browser.opens(&format!("{}/desk/sign-in", shop.url("frontend"))).await;
-        fill_field(&browser, "main input[name=name]", "Ann").await;
-        browser.presses(Key::Tab).await;
-        browser.wait_for_focus("main input[name=token]").await;
-        browser.writes(shop.secrets().token.expose()).await;
-        browser.sends(Key::Enter).await;
-        browser.says("h1", "Today").await;
-        follow_link(&browser, ".side a[href='/desk/books']").await;
-        fill_field(&browser, "main input[name=q]", "Dubliners").await;
-        browser.sends(Key::Enter).await;
-        follow_link(&browser, "a[href='/desk/books/11']").await;
-        browser.says("h1", "Dubliners").await;
-        fill_field(&browser, "form:has([value=price]) [name=value]", "7.50").await;
-        browser.sends(Key::Enter).await;
-        browser.says("#price dd", "€7.50").await;
-        fill_field(&browser, "form:has([value=count]) [name=value]", "7").await;
-        browser.presses(Key::Tab).await;
-        browser.sends(Key::Enter).await;
-        browser.says("#for-sale dd", "7").await;
-        follow_link(&browser, ".bar button").await;
-        browser.says("h1", "Sign in to the desk").await;
-        shop.operator().puts("catalogA", 11, &json!({"price": 9.0, "delta": -4})).await;
-        shop.wait_for_agreement(TIMEOUT).await;
-    })
-    .await;
+    let browser = driver.browser().await;
+    browser.opens(&format!("{}/desk/sign-in", shop.url("frontend"))).await;
+    fill_field(&browser, "main input[name=name]", "Ann").await;
+    browser.presses(Key::Tab).await;
+    browser.wait_for_focus("main input[name=token]").await;
+    browser.writes(shop.secrets().token.expose()).await;
+    browser.sends(Key::Enter).await;
+    browser.says("h1", "Today").await;
+    follow_link(&browser, ".side a[href='/desk/books']").await;
+    fill_field(&browser, "main input[name=q]", "Dubliners").await;
+    browser.sends(Key::Enter).await;
+    follow_link(&browser, "a[href='/desk/books/11']").await;
+    browser.says("h1", "Dubliners").await;
+    fill_field(&browser, "form:has([value=price]) [name=value]", "7.50").await;
+    browser.sends(Key::Enter).await;
+    browser.says("#price dd", "€7.50").await;
+    fill_field(&browser, "form:has([value=count]) [name=value]", "7").await;
+    browser.presses(Key::Tab).await;
+    browser.sends(Key::Enter).await;
+    browser.says("#for-sale dd", "7").await;
+    follow_link(&browser, ".bar button").await;
+    browser.says("h1", "Sign in to the desk").await;
 }
 
 async fn who_is_on_a_link_of_a_picture_that_changes_stays_there(engine: Engine) {

@@ -21,11 +21,12 @@ async fn switch_to_german(browser: &Browser<'_>, shop: &Cluster, path: &str) {
 }
 
 #[tokio::test]
-async fn no_page_in_german_breaks_a_rule_of_accessibility_with_chromium() {
+async fn every_page_in_german_fits_the_window_with_chromium() {
     let (shop, driver) = shop(Engine::Chromium).await;
     let browser = driver.browser().await;
     switch_to_german(&browser, &shop, "/books/1").await;
     browser.says(".buy .button", "Jetzt kaufen").await;
+    browser.assert_usable("de-book").await;
     buys_now(&browser).await;
     browser.says(".stamp", "Bestellt").await;
     let order = browser.address().await.replace(&shop.url("frontend"), "");
@@ -39,13 +40,13 @@ async fn no_page_in_german_breaks_a_rule_of_accessibility_with_chromium() {
         ["/", "/books/4", "/find", "/find?q=the", "/find?q=nowhere", "/cart", "/checkout", "/sign-in", "/sign-up"];
     let others = ["/orders", "/lists", "/lists?book=4", "/about", "/offline", "/nothing/here"];
     browser.errors().await;
-    // The colours are those of the English pages, so one scheme is enough.
+    // The markup and the colours are those of the English pages, but the longer words may not fit.
     for path in more.into_iter().chain(others).chain([order.as_str(), &list]) {
         browser.opens(&format!("{}{path}", shop.url("frontend"))).await;
         browser.resize(1000, 900).await;
         browser.assert_fits(&format!("de-{}-1000", picture_name(path))).await;
         browser.resize(320, 900).await;
-        browser.assert_usable(&format!("de-{}-320", picture_name(path))).await;
+        browser.assert_fits(&format!("de-{}-320", picture_name(path))).await;
         assert_eq!(script_errors(&browser).await, [""; 0], "{path}");
     }
 }

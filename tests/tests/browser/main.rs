@@ -1,8 +1,8 @@
 //! Tests of the shop in real browsers: offline lists, pages without scripts, two tabs, customer journeys, keyboard use, and
 //! accessibility of every page in light and dark.
 //!
-//! Tests of customer journeys run in Chromium and in Firefox. The name of each test has `with_chromium` or `with_firefox`, by which
-//! `./runme.sh test --slow` skips it if that browser is missing.
+//! Tests of customer journeys run in Chromium and in Firefox. The name of each test has `with_chromium` or `with_firefox`.
+//! `./runme.sh test --slow` runs the first kind, and `./runme.sh test --full` the second.
 
 /// Makes two tests of each of these functions: `…::with_chromium` and `…::with_firefox`.
 macro_rules! in_each_browser {

@@ -52,10 +52,13 @@ pub(crate) fn picture_name(path: &str) -> String {
 
 /// Fails if one of these pages has a violation, or an error in the console.
 pub(crate) async fn assert_pages_accessible(browser: &Browser<'_>, shop: &Cluster, paths: &BTreeSet<String>) {
-    let mut violations = Vec::new();
+    let (mut violations, mut checked) = (Vec::new(), BTreeSet::new());
     for path in paths {
         browser.opens(&format!("{}{path}", shop.url("frontend"))).await;
-        violations.extend(browser.violations(&picture_name(path), 1000).await);
+        // Many addresses lead to the same page, such as the one for an unknown order.
+        if checked.insert(browser.texts("body").await) {
+            violations.extend(browser.violations(&picture_name(path), 1000).await);
+        }
         violations.extend(script_errors(browser).await.iter().map(|error| format!("{path}: {error}")));
     }
     assert!(violations.is_empty(), "{} violations\n{}", violations.len(), violations.join("\n"));

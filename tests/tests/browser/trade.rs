@@ -82,6 +82,6 @@ async fn amounts_agree_with_scripts_with_chromium() {
 }
 
 #[tokio::test]
-async fn amounts_agree_without_scripts_with_chromium() {
+async fn amounts_agree_without_scripts_at_full_bounds_with_chromium() {
     sell_to_austria(Way::WithoutScript, Cluster::builder()).await;
 }

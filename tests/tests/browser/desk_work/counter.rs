@@ -115,7 +115,7 @@ async fn a_box_with_two_unknown_isbns_is_received_with_chromium() {
 }
 
 #[tokio::test]
-async fn a_box_with_two_unknown_isbns_is_received_without_scripts_with_chromium() {
+async fn a_box_with_two_unknown_isbns_is_received_without_scripts_at_full_bounds_with_chromium() {
     receive_box(Way::WithoutScript).await;
 }
 

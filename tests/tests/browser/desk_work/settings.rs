@@ -88,7 +88,7 @@ async fn the_owner_fills_in_rows_with_scripts_with_chromium() {
 }
 
 #[tokio::test]
-async fn the_owner_fills_in_rows_without_scripts_with_chromium() {
+async fn the_owner_fills_in_rows_without_scripts_at_full_bounds_with_chromium() {
     owner_fills_in_rows(Way::WithoutScript).await;
 }
 
