@@ -1,4 +1,4 @@
-"""Rules of the API that its OpenAPI document can't express, for the run of Schemathesis in runme.sh.
+"""Rules of the API that its OpenAPI document can't express, for the run of Schemathesis in tests/tests/shop/contract.rs.
 
 A search has exactly one of three parameters. A cursor or context comes from an earlier response. A delta fits a copy. A key
 belongs to one basket. An order names each item once. A cart belongs to the client with its cookie, under any name. Mail

@@ -54,3 +54,14 @@ fn no_debug_assertion_is_switched_off() {
     files.retain(|path| !path.starts_with("crates/stock/"));
     assert_eq!(files, [""; 0], "use assert!, or set debug-assertions for the crate in Cargo.toml and name it here");
 }
+
+/// No suite runs the examples in comments: looking for them takes Cargo longer than most test programs run.
+#[test]
+fn comments_have_no_untested_examples() {
+    let has_example = |text: &str| {
+        let fences =
+            text.lines().map(str::trim).filter(|line| line.starts_with("/// ```") || line.starts_with("//! ```"));
+        fences.step_by(2).any(|opening| !opening.ends_with("```text"))
+    };
+    assert_eq!(sources_where(has_example), [""; 0], "write the example as a test, or mark the block as text");
+}

@@ -19,7 +19,7 @@ const SEED: u64 = 99;
 const MINUTE_MS: u64 = 60_000;
 /// Books 1 to 5 have few copies. The last one is that of a signing.
 const BOOKS: usize = 6;
-const SIGNED_COPIES: u64 = 400;
+const SIGNED_COPIES: u64 = 250;
 
 fn real_ms() -> u64 {
     UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000

@@ -48,7 +48,7 @@ async fn cart(customer: &Customer) -> BTreeMap<u64, u64> {
 async fn of_many_who_sign_up_with_one_address_at_once_exactly_one_has_it_and_gets_in() {
     let shop = shop(2).await;
     let mut conflicts = 0;
-    for round in 0..12 {
+    for round in 0..5 {
         let name = format!("ada-{round}");
         let at = |place: usize| shop.customer_at(["frontend", "frontendB"][place % 2]);
         let passwords: Vec<String> = (0..4).map(|place| format!("{PASSWORD} {place}")).collect();

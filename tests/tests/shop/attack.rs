@@ -334,8 +334,17 @@ async fn more_connections_than_there_are_places_delay_others_and_do_not_shut_the
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn thousands_of_distinct_keys_cookies_topics_and_addresses_leave_nothing_behind() {
-    const EACH: usize = 3_000;
+async fn distinct_keys_cookies_topics_and_addresses_leave_nothing_behind() {
+    assert_distinct_requests_leave_nothing(400).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn distinct_requests_leave_nothing_behind_at_full_bounds() {
+    assert_distinct_requests_leave_nothing(3_000).await;
+}
+
+/// Sends this many requests of each kind. A metric for each would show above 200.
+async fn assert_distinct_requests_leave_nothing(each: usize) {
     let shop = shop().await;
     let last = shop.customer().buys(GONE, 1).await.expect("the last copy");
     let begin = resident(&shop);
@@ -351,7 +360,7 @@ async fn thousands_of_distinct_keys_cookies_topics_and_addresses_leave_nothing_b
             (404, get(format!("/topics/nothing-{nth}")).header("Accept", "text/html")),
         ]
     };
-    for chunk in (0..EACH).collect::<Vec<_>>().chunks(20) {
+    for chunk in (0..each).collect::<Vec<_>>().chunks(20) {
         let requests = chunk.iter().flat_map(|nth| ask(*nth));
         // On a busy machine, such a burst can delay the catalogs beyond their timeout. Then 503 is the right answer.
         let repeat = |(status, request): (u16, RequestBuilder)| {

@@ -66,7 +66,7 @@ async fn replicas_take_turns() {
 }
 
 #[tokio::test]
-async fn replicas_take_turns_with_postgres() {
+async fn replicas_take_turns_at_full_bounds_with_postgres() {
     assert_replicas_take_turns(Cluster::pairs().in_postgres()).await;
 }
 

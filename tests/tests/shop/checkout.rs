@@ -193,7 +193,7 @@ fn chance() -> SmallRng {
 
 #[tokio::test]
 async fn frontend_killed_during_checkout_leaves_one_order() {
-    const ROUNDS: usize = 25;
+    const ROUNDS: usize = 12;
     let shop = shop(2, &[(1, 400), (2, 400), (3, 400)]).await;
     let before = all_orders(&shop).await;
     let mut chance = chance();

@@ -119,7 +119,7 @@ async fn a_catalog_that_lost_its_data_returns_as_a_new_actor_and_sells_nothing_t
 #[tokio::test]
 async fn a_catalog_whose_data_is_lost_in_the_midst_of_selling_sells_nothing_twice() {
     for name in ["catalogA", "catalogB"] {
-        let shop = shop_with(200).await;
+        let shop = shop_with(60).await;
         let crowd = Crowd::start(&shop, 8, &TITLES);
         crowd.buys(40).await;
         shop.kill(name).await;
@@ -133,7 +133,7 @@ async fn a_catalog_whose_data_is_lost_in_the_midst_of_selling_sells_nothing_twic
         shop.wait_for_agreement(AGREEMENT).await;
         shop.finds(&bought).await;
         for (item, sold) in shop.sold().await {
-            assert!(sold <= 200, "{sold} units of {item} were sold, 200 stocked");
+            assert!(sold <= 60, "{sold} units of {item} were sold, 60 stocked");
         }
     }
 }

@@ -13,7 +13,8 @@ use tests::noise::{Credentials, Noise, Source};
 use tests::{Answer, Bought, Cluster, OrderRow, raw, seed};
 
 /// Requests per endpoint and replica.
-const ROUNDS: usize = 60;
+const ROUNDS: usize = 5;
+const FULL_ROUNDS: usize = 60;
 /// Maximum concurrent requests.
 const AT_ONCE: usize = 16;
 /// Books whose ids do not occur in random requests.
@@ -186,24 +187,27 @@ async fn survives(shop: &Cluster, source: &mut Source, rounds: usize, seed: u64)
     assert_eq!(processes, after, "every process lives");
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn random_requests_without_secrets_are_refused_and_harmless() {
-    let seed = setting("FUZZ_SEED", 677);
+/// Sends a new shop these rounds of requests without the secrets, and then with them.
+async fn assert_noise_is_harmless(rounds: usize) {
+    let (seed, rounds) = (setting("FUZZ_SEED", 677), setting("FUZZ_ROUNDS", rounds));
     println!("FUZZ_SEED={seed}");
-    let shop = Cluster::pairs().carts(1).stock(seed::books(STOCK)).start().await;
-    let mut bought = shop.connect_order_replicas(STOCK[0].0).await;
-    survives(&shop, &mut Source::new(seed, None), setting("FUZZ_ROUNDS", ROUNDS), seed).await;
-    assert_unharmed(&shop, &mut bought).await;
+    for has_secrets in [false, true] {
+        let shop = Cluster::pairs().carts(1).stock(seed::books(STOCK)).start().await;
+        let mut bought = shop.connect_order_replicas(STOCK[0].0).await;
+        let secrets = shop.secrets();
+        let credentials =
+            Credentials { cluster: secrets.cluster.to_string(), token: secrets.token.expose().to_owned() };
+        survives(&shop, &mut Source::new(seed, has_secrets.then_some(credentials)), rounds, seed).await;
+        assert_unharmed(&shop, &mut bought).await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn random_requests_with_the_secrets_break_nothing_and_replicas_still_agree() {
-    let seed = setting("FUZZ_SEED", 677);
-    println!("FUZZ_SEED={seed}");
-    let shop = Cluster::pairs().carts(1).stock(seed::books(STOCK)).start().await;
-    let mut bought = shop.connect_order_replicas(STOCK[0].0).await;
-    let secrets = shop.secrets();
-    let credentials = Credentials { cluster: secrets.cluster.to_string(), token: secrets.token.expose().to_owned() };
-    survives(&shop, &mut Source::new(seed, Some(credentials)), setting("FUZZ_ROUNDS", ROUNDS), seed).await;
-    assert_unharmed(&shop, &mut bought).await;
+async fn random_requests_break_nothing() {
+    assert_noise_is_harmless(ROUNDS).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn random_requests_break_nothing_at_full_bounds() {
+    assert_noise_is_harmless(FULL_ROUNDS).await;
 }

@@ -14,6 +14,7 @@ mod carts;
 mod certificates;
 mod checkout;
 mod classic_carts;
+mod contract;
 mod covers;
 mod dashboard;
 mod desk;

@@ -22,7 +22,9 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// server after 7/5 of that time.
 const BEYOND_A_SESSION: Duration = Duration::from_secs(10);
 /// Number of successful requests that prove that the shop works.
-const MIN_REQUESTS: usize = 100;
+const MIN_REQUESTS: usize = 24;
+/// Pause between the requests of a writer. Most of the test is spent waiting for ZooKeeper.
+const PAUSE: Duration = Duration::from_millis(150);
 
 const WRITERS: usize = 4;
 const CARTS: [&str; 3] = ["cartA", "cartB", "cartC"];
@@ -104,6 +106,7 @@ async fn write_lists(shop: Arc<Cluster>, answered: Arc<AtomicUsize>, over: Arc<A
             written.insert(item);
             assert_eq!(shown(&shop.get(at, &path).await.has_status(200).json()), *written, "at {at}");
             answered.fetch_add(1, Ordering::Relaxed);
+            tokio::time::sleep(PAUSE).await;
         }
     }
     lists

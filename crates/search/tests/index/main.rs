@@ -756,16 +756,11 @@ mod slow {
         }
     }
 
-    proptest! {
-        #![proptest_config(ProptestConfig { cases: 4, ..ProptestConfig::default() })]
-
-        /// With a thousand matching books in a segment, the index uses sets instead of posting lists.
-        #[test]
-        #[ignore = "slow"]
-        fn among_many_books_the_index_finds_the_same_as_a_scan_of_all_books(
-            kinds in prop::collection::vec(document(), 20..40), rare in prop::collection::vec(document(), 0..4),
-            queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..])), 8),
-        ) {
+    /// With a thousand matching books in a segment, the index uses sets instead of posting lists.
+    fn assert_many_books_are_found_as_by_a_scan(cases: u32) {
+        let books = (prop::collection::vec(document(), 20..40), prop::collection::vec(document(), 0..4));
+        let queries = prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..])), 8);
+        proptest!(ProptestConfig::with_cases(cases), |((kinds, rare) in books, queries in queries)| {
             let copies = kinds.iter().cycle().take(10_000).chain(&rare);
             let books: Vec<Document> = (0..).zip(copies).map(|(id, book)| Document { id: ItemId(id), ..book.clone() }).collect();
             let (index, _writer) = index(&books);
@@ -778,6 +773,18 @@ mod slow {
                     ask.after = actual.next;
                 }
             }
-        }
+        });
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn among_many_books_the_index_finds_the_same_as_a_scan_of_all_books() {
+        assert_many_books_are_found_as_by_a_scan(1);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn among_many_books_the_index_finds_the_same_as_a_scan_at_full_bounds() {
+        assert_many_books_are_found_as_by_a_scan(8);
     }
 }

@@ -15,7 +15,6 @@ use tests::trade::{EMAIL, PlacedOrder};
 use tests::{assert_has, assert_lacks_wording};
 
 const SEED: u64 = 77;
-const STEPS: usize = 150;
 /// The kinds of [`ShopStep`].
 const KINDS: usize = 15;
 const MAX_OPEN_ORDERS: usize = 6;
@@ -56,11 +55,22 @@ fn random_step(rng: &mut SmallRng, open_orders: usize) -> ShopStep {
 #[tokio::test]
 #[ignore = "slow"]
 async fn random_work_agrees_with_the_physical_shop() {
+    play_random_work(40).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn random_work_agrees_with_the_physical_shop_at_full_bounds() {
+    play_random_work(150).await;
+}
+
+/// Plays at least this many steps, and goes on until each kind of step has occurred.
+async fn play_random_work(steps: usize) {
     let service = start().await;
     let mut model = Model::new(&service).await;
     let mut rng = SmallRng::seed_from_u64(SEED);
     let (mut played, mut kinds) = (0, HashSet::new());
-    while played < STEPS || kinds.len() < KINDS {
+    while played < steps || kinds.len() < KINDS {
         let step = random_step(&mut rng, model.open_orders());
         if model.plays(step.clone()).await {
             kinds.insert(std::mem::discriminant(&step));

@@ -16,7 +16,6 @@ use tests::{ApiClient, assert_lacks_wording, hidden, wait_until};
 use uuid::Uuid;
 
 const SEED: u64 = 92;
-const PURCHASES: usize = 45;
 const STEPS: usize = 6;
 /// Each purchase has two books of its own, at these prices in cents.
 const PRICES: [u64; 2] = [2500, 1000];
@@ -437,7 +436,27 @@ impl<'a> Purchase<'a> {
 #[tokio::test]
 #[ignore = "slow"]
 async fn random_splits_and_cancellations_agree_with_the_model() {
-    let shop = start(PURCHASES).await;
+    let (steps, moves) = play_random_purchases(9).await;
+    assert!(steps.iter().any(|step| matches!(step, Step::Split)) && !moves.is_empty(), "choose another seed");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn random_splits_and_cancellations_agree_with_the_model_at_full_bounds() {
+    const PURCHASES: usize = 45;
+    let (steps, moves) = play_random_purchases(PURCHASES).await;
+    let splits = steps.iter().filter(|step| matches!(step, Step::Split)).count();
+    let replacements = steps.iter().filter(|step| matches!(step, Step::Replace(_))).count();
+    assert!(
+        splits > PURCHASES && replacements >= 5,
+        "choose another seed: {splits} splits, {replacements} replacements"
+    );
+    assert!(WAYS.iter().chain(&[Way::Overdue]).all(|way| moves.contains(way)), "choose another seed: {moves:?}");
+}
+
+/// Compares random purchases with the model. Returns their steps, and the ways in which their charges moved.
+async fn play_random_purchases(count: usize) -> (Vec<Step>, Vec<Way>) {
+    let shop = start(count).await;
     let till = ApiClient::new(&shop.service, "Till", "seller").await;
     let play = async |nth: usize| {
         let mut rng = SmallRng::seed_from_u64(SEED + nth as u64);
@@ -462,7 +481,7 @@ async fn random_splits_and_cancellations_agree_with_the_model() {
         purchase
     };
     let mut purchases: Vec<_> =
-        stream::iter(0..PURCHASES).map(|nth| Box::pin(play(nth))).buffer_unordered(4).collect().await;
+        stream::iter(0..count).map(|nth| Box::pin(play(nth))).buffer_unordered(4).collect().await;
 
     // Parts that are released from now on must not be overdue too.
     shop.service.submits("/desk/settings", &[("advance_days", "7")]).await;
@@ -473,15 +492,8 @@ async fn random_splits_and_cancellations_agree_with_the_model() {
         }
         purchase.finish().await;
     }
-    let steps = || purchases.iter().flat_map(|purchase| &purchase.steps);
-    let splits = steps().filter(|step| matches!(step, Step::Split)).count();
-    let replacements = steps().filter(|step| matches!(step, Step::Replace(_))).count();
-    assert!(
-        splits > PURCHASES && replacements >= 5,
-        "choose another seed: {splits} splits, {replacements} replacements"
-    );
-    let moves: Vec<Way> = purchases.into_iter().flat_map(|purchase| purchase.moves).collect();
-    assert!(WAYS.iter().chain(&[Way::Overdue]).all(|way| moves.contains(way)), "choose another seed: {moves:?}");
+    let steps = purchases.iter().flat_map(|purchase| purchase.steps.clone()).collect();
+    (steps, purchases.into_iter().flat_map(|purchase| purchase.moves).collect())
 }
 
 /// Splits a purchase whose first book has arrived and whose rate is no longer offered. Returns the totals that remain after these steps.

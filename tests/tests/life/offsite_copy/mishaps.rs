@@ -138,10 +138,20 @@ impl World {
 
 #[tokio::test]
 async fn every_copied_order_is_restored_or_named_with_minio() {
+    assert_orders_outlast_mishaps(1).await;
+}
+
+#[tokio::test]
+async fn every_copied_order_is_restored_or_named_at_full_bounds_with_minio() {
+    assert_orders_outlast_mishaps(2).await;
+}
+
+/// Each mishap happens this many times, in a random order.
+async fn assert_orders_outlast_mishaps(times: usize) {
     use Mishap::{Crash, DamagedBucket, LostServer, NewKey, OldBackup, OldSnapshot, OtherSender};
     let seed = std::env::var("MISHAP_SEED").map_or(1, |seed| seed.parse().expect("a number"));
     let mut random = SmallRng::seed_from_u64(seed);
-    let mut mishaps = [Crash, OtherSender, OldSnapshot, OldBackup, LostServer, NewKey, DamagedBucket].repeat(2);
+    let mut mishaps = [Crash, OtherSender, OldSnapshot, OldBackup, LostServer, NewKey, DamagedBucket].repeat(times);
     mishaps.shuffle(&mut random);
     let minio = Minio::start().await.expect("it starts");
     let shop = Cluster::builder()

@@ -1,12 +1,16 @@
-//! Short runs with the real programs, like those of `./runme.sh chaos`. Their fixed seeds together have every kind of
-//! fault; `CHAOS_SEED` sets another one.
+//! Short runs with the real programs, like those of `./runme.sh chaos`. `CHAOS_SEED` replaces their seeds.
 
-use chaos::{Outcome, Plan, Progress};
+use chaos::fault::Fault;
+use chaos::{Outcome, Plan, Progress, schedule};
+use std::collections::HashSet;
+use std::mem::discriminant;
 use std::path::PathBuf;
 use std::time::Duration;
 use tests::programs;
 
 const LENGTH: Duration = Duration::from_secs(36);
+/// Few plans of this length have every kind of fault.
+const SEED_WITH_ALL_FAULTS: u64 = 28;
 
 async fn run_and_check(seed: u64) {
     let seed = std::env::var("CHAOS_SEED").ok().and_then(|seed| seed.parse().ok()).unwrap_or(seed);
@@ -31,12 +35,25 @@ fn assert_enough_activity(outcome: &Outcome) {
     assert!(outcome.deeds.len() >= 10, "{:#?}", outcome.deeds);
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn a_shop_keeps_its_promises_under_one_plan_of_faults() {
-    run_and_check(2).await;
+/// Returns the number of kinds of faults in a plan. Each fault of a link is a kind of its own.
+fn count_kinds(seed: u64) -> usize {
+    let plan = schedule::plan(seed, LENGTH.as_secs() * 1000);
+    let kinds = plan.iter().map(|spell| match &spell.fault {
+        Fault::Links { trouble, .. } => (discriminant(&spell.fault), Some(discriminant(trouble))),
+        other => (discriminant(other), None),
+    });
+    kinds.collect::<HashSet<_>>().len()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_shop_keeps_its_promises_under_another_plan_of_faults() {
-    run_and_check(4).await;
+async fn a_shop_keeps_its_promises_under_every_kind_of_fault() {
+    assert_eq!(count_kinds(SEED_WITH_ALL_FAULTS), 14, "choose another seed");
+    run_and_check(SEED_WITH_ALL_FAULTS).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_shop_keeps_its_promises_at_full_bounds() {
+    for seed in [2, 4] {
+        run_and_check(seed).await;
+    }
 }

@@ -56,6 +56,10 @@ fn a_code_is_used_once_despite_a_lost_disk() {
 #[test]
 fn two_deciders_spend_nothing_twice() {
     assert_holds(Story::TwoDeciders);
+}
+
+#[test]
+fn two_deciders_use_a_code_once_at_full_bounds() {
     assert_holds(Story::TwoCodeDeciders);
 }
 
@@ -81,8 +85,12 @@ fn a_shipped_second_sale_keeps_the_draw() {
 
 #[test]
 fn two_sales_share_one_draw() {
-    assert_holds(Story::TwoAmounts);
     assert_holds(Story::ReducedSecondSale);
+}
+
+#[test]
+fn two_sales_share_one_draw_at_full_bounds() {
+    assert_holds(Story::TwoAmounts);
 }
 
 #[test]

@@ -13,10 +13,11 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::{env, thread};
 use world::{PRODUCT, round};
 
-/// An almost correct merge passed 3,000 rounds and failed in one of the next 3,000.
-const ROUNDS: u64 = 30_000;
 /// Every mutant fails within fewer rounds.
 const MUTANT_ROUNDS: u64 = 2_000;
+/// An almost correct merge passed 3,000 rounds and failed in one of the next 3,000.
+const ROUNDS: u64 = 6_000;
+const FULL_ROUNDS: u64 = 30_000;
 
 fn number(name: &str, usual: u64) -> u64 {
     env::var(name).map_or(usual, |text| text.parse().unwrap_or_else(|_| panic!("{name}={text} is no number")))
@@ -24,7 +25,16 @@ fn number(name: &str, usual: u64) -> u64 {
 
 #[test]
 fn all_replicas_show_what_the_model_shows_after_every_step_and_converge() {
-    let (seed, rounds) = (number("CRDT_SEED", 1), number("CRDT_ROUNDS", ROUNDS));
+    assert_replicas_follow_the_model(ROUNDS);
+}
+
+#[test]
+fn all_replicas_follow_the_model_at_full_bounds() {
+    assert_replicas_follow_the_model(FULL_ROUNDS);
+}
+
+fn assert_replicas_follow_the_model(rounds: u64) {
+    let (seed, rounds) = (number("CRDT_SEED", 1), number("CRDT_ROUNDS", rounds));
     println!("CRDT_SEED={seed} CRDT_ROUNDS={rounds}");
     let threads = thread::available_parallelism().map_or(1, |n| n.get() as u64);
     let broken = AtomicBool::new(false);

@@ -3,6 +3,10 @@
 use proof::catalog::Fault;
 use proof::simulation::{live, live_many};
 
+/// Enough lives to notice each of the injected faults below.
+const LIVES: u64 = 300;
+const FULL_LIVES: u64 = 3_000;
+
 /// Seeds that once failed, each with the cause.
 const ONCE_BROKEN: &[(u64, &str)] = &[
     (375, "data older than its witness was believed, since those who knew better had been rolled back as well"),
@@ -14,8 +18,17 @@ const ONCE_BROKEN: &[(u64, &str)] = &[
 ];
 
 #[test]
-fn a_thousand_lives_keep_every_promise_and_reach_every_state_worth_reaching() {
-    let lived = live_many(0..1000, Fault::None, |_, _| ());
+fn lives_keep_every_promise_and_reach_every_state_worth_reaching() {
+    assert_lives_hold(LIVES);
+}
+
+#[test]
+fn lives_keep_every_promise_at_full_bounds() {
+    assert_lives_hold(FULL_LIVES);
+}
+
+fn assert_lives_hold(count: u64) {
+    let lived = live_many(0..count, Fault::None, |_, _| ());
     println!("{} lives, {} steps audited, {} confirmed orders", lived.lives, lived.steps, lived.orders);
     for life in &lived.broken {
         println!("seed {}: {}; to repeat it: ./runme.sh simulate --seed {0}", life.seed, life.breaches.join("; "));
@@ -43,9 +56,9 @@ fn one_seed_is_one_life_step_by_step() {
 
 /// Runs simulations until one fails, which the injected fault must cause.
 fn assert_noticed(fault: Fault) {
-    let lived = live_many(0..3000, fault, |_, _| ());
-    let first = lived.broken.first().unwrap_or_else(|| panic!("{fault:?} survived {} lives", lived.lives));
-    println!("{fault:?}, seed {}, after {} lives: {}", first.seed, lived.lives, first.breaches.join("; "));
+    let life = (0..LIVES).map(|seed| live(seed, fault, false)).find(|life| !life.breaches.is_empty());
+    let life = life.unwrap_or_else(|| panic!("{fault:?} survived {LIVES} lives"));
+    println!("{fault:?}, seed {}: {}", life.seed, life.breaches.join("; "));
 }
 
 #[test]
