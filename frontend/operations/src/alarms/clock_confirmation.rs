@@ -15,12 +15,17 @@ impl Alarms {
     /// # Errors
     /// 503 if a replica does not answer. A retry is safe.
     pub async fn confirm_clock(&self, jump: ClockJump, by: &OperatorName) -> Result<(), Problem> {
-        let others =
-            self.others().filter(|seen| seen.clock_jump.is_some() && !matches!(seen.state, serve::State::Down(_)));
-        let own = clock::jump().map(|_| self.config.member().clone());
-        let members: Vec<_> = others.map(|seen| seen.member).chain(own).collect();
-        let calls = members.iter().map(|member| self.frontends.caller().post(member, CONFIRM_PATH, &jump, TIMEOUT));
-        let remaining: Vec<Result<Option<ClockJump>, _>> = join_all(calls).await;
+        // A replica may not have been probed since the jump, so all that run are told.
+        let others = self.others().filter(|seen| !matches!(seen.state, serve::State::Down(_)));
+        let others = others.map(|seen| (seen.member, seen.clock_jump.is_some()));
+        let own = (self.config.member().clone(), clock::jump().is_some());
+        let calls = others.chain([own]).map(async |(member, has_jumped)| {
+            let remaining: Result<Option<ClockJump>, _> =
+                self.frontends.caller().post(&member, CONFIRM_PATH, &jump, TIMEOUT).await;
+            has_jumped.then_some(remaining)
+        });
+        // Only the answers of the replicas that raised the alarm say whether it is over.
+        let remaining: Vec<_> = join_all(calls).await.into_iter().flatten().collect();
         if remaining.iter().any(|result| matches!(result, Ok(None))) {
             self.shop.changes.record(by, Note::ClockConfirmed).await;
         }
