@@ -11,7 +11,7 @@ esac || { echo "${0##*/}: not found" >&2; exit 127; }
 
 case "${0##*/} $*" in
     'crontab -l') cat crontab 2>/dev/null || { echo 'no crontab for root' >&2; exit 1; } ;;
-    'crontab -') cat >crontab ;;
+    'crontab -') cat >./crontab ;;
     'loginctl --no-ask-password enable-linger '*) touch lingers ;;
     'systemctl --user enable '*) mkdir -p enabled && cp ".config/systemd/user/$3" enabled ;;
     'systemctl --user disable '*) rm "enabled/$3" ;;
