@@ -12,8 +12,9 @@ set -euo pipefail
 
 HERE=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd -P)
 
-say() { printf '%s\n' "$*" >&2; }
-die() { say "$*"; exit 1; }
+# shellcheck source=tools/scripts/install.sh
+. "$HERE/tools/scripts/install.sh"
+
 absolute() { case $1 in /*) printf '%s' "$1" ;; *) printf '%s/%s' "$PWD" "$1" ;; esac; }
 
 usage() {
@@ -23,9 +24,11 @@ Usage: ./runme.sh [COMMAND]
   (none)         build, open the shop, show how it works, and stay in the foreground; Ctrl-C closes the shop
   build          build bookend with all optimisations; from then on, this script starts that build
   test           run the everyday tests, as `cargo test` does. They need nothing but Rust and a C compiler
-  test --slow    run all other tests, in an optimised build: browsers, database servers, model checks and faults. As root, it
+  test --slow    run the slow tests, in an optimised build: browsers, database servers, model checks and faults. As root, it
                  installs the programs that they need; otherwise it skips the tests whose program is missing
   test --all     run both
+  test --full    run the tests before a release: model checks, faults and random tests at their full bounds, the browser tests in
+                 Firefox, and a check of the doc comments
   test --quick [ARGS]
                  run the everyday tests without those that start replicas as processes. ARGS go to the test runner, and
                  may also name a slow test that starts no such process
@@ -47,21 +50,6 @@ Usage: ./runme.sh [COMMAND]
 Environment: ENV_CFG and DATA_DIR select another shop. BIN_DIR names a directory with built programs.
 
 TEXT
-}
-
-has() { command -v "$1" >/dev/null; }
-can_install() { [ "$(id -u)" = 0 ] && has apt-get; }
-
-# install_packages PACKAGES: installs them on Debian or Ubuntu.
-install_packages() {
-    say "Installing $1."
-    # shellcheck disable=SC2086 # several packages
-    { apt-get install -y $1 || { apt-get update && apt-get install -y $1; }; } >/dev/null 2>&1
-}
-
-# need COMMAND PACKAGE HINT: installs a package as root on Debian or Ubuntu; returns 1 where it can't.
-need() {
-    has "$1" || { can_install && install_packages "$2"; } || { say "$1 is missing: install $3."; return 1; }
 }
 
 # build PACKAGE...: builds programs unless BIN_DIR has them.

@@ -3,13 +3,16 @@
 # `./runme.sh test`, which reads this file and provides the functions that are not defined here.
 #
 # The everyday suite is what Cargo runs by default. The slow suite is the rest: the tests marked `#[ignore]`, and the test programs
-# with `test = false` in their Cargo.toml.
+# with `test = false` in their Cargo.toml. It leaves out the tests in RELEASE_TESTS, which `--full` runs.
 
 # shellcheck source=tools/scripts/test_programs.sh
 . "$HERE/tools/scripts/test_programs.sh"
 
 # The everyday suite shares the build of the first start, unless TEST_PROFILE names another profile of Cargo.toml.
 TEST_PROFILE=${TEST_PROFILE:-dev}
+
+# Parts of the names of the tests that are run before a release. Each repeats a test of the slow suite at a larger size, or in Firefox.
+RELEASE_TESTS=(full_bounds with_firefox)
 
 REPORTS=target/nextest/${NEXTEST_PROFILE:-default}
 
@@ -72,9 +75,10 @@ run_quick() {
 
 # shellcheck disable=SC2046 # one word in each line
 run_slow() {
-    local status=0
+    local status=0 name
     MAY_INSTALL=1
     provide_programs
+    for name in "${RELEASE_TESTS[@]}"; do SKIP+=(--skip "$name"); done
     run --ignored --tests || status=$?
     if [ $RUNNER = nextest ]; then
         [ ! -f "$REPORTS/junit.xml" ] || mv -- "$REPORTS/junit.xml" "$REPORTS/ignored.xml"
@@ -84,52 +88,52 @@ run_slow() {
         # The fault tests and the model checks need all cores.
         RUST_TEST_THREADS=1 run --include-ignored --test chaos --test proof || status=$?
     fi
-    check_api && return $status
+    return $status
+}
+
+run_full() {
+    local status=0
+    MAY_INSTALL=1
+    provide_programs
+    provide_firefox
+    # Cargo's runner does not know which tests need all cores.
+    RUST_TEST_THREADS=1 run --include-ignored --lib --bins --test '*' -- "${RELEASE_TESTS[@]}" || status=$?
+    RUSTDOCFLAGS='-D warnings' cargo doc --workspace --no-deps --locked --keep-going && return $status
 }
 
 run_selection() {
     provide_programs
+    provide_firefox
     case " $* " in *" --lib "* | *" --bin"* | *" --doc "* | *" --test"[=\ ]*) ;; *) set -- --lib --bins --test '*' "$@" ;; esac
     # The fault tests and the model checks are of no use without optimisation.
     [ "$TEST_PROFILE" != dev ] || set -- --exclude chaos --exclude proof "$@"
     run --include-ignored "$@"
 }
 
-# Sends a temporary shop what its OpenAPI document allows and forbids. Rules that the document can't state are in contract_hooks.py.
-check_api() {
-    local version=4.32.5 venv=$TARGET/contract-4.32.5
-    if [ ! -x "$venv/bin/st" ] && ! install_python_package "$venv" "schemathesis==$version"; then
-        MISSING+="${MISSING:+; }schemathesis $version for the check of the API, which python3 can't install"
-        return 0
-    fi
-    export SCHEMATHESIS_HOOKS=$HERE/tools/scripts/contract_hooks.py NO_PROXY='*'
-    # shellcheck disable=SC2016 # the shop's address is known in the sandbox
-    "$TARGET/$TEST_PROFILE/bookend" sandbox -- sh -c 'cd "$DATA_DIR" && "$0" --no-color run "$SHOP_ORIGIN/api/openapi.json" --seed 677 \
-        --max-examples 50 --checks all --continue-on-failure --request-timeout 10 --no-shrink' "$venv/bin/st"
-}
-
 # count_skipped: prints the number of tests whose program is missing.
 count_skipped() {
     cargo test --workspace --locked --profile "$TEST_PROFILE" --lib --bins --test '*' -- --list 2>/dev/null |
-        grep -Ec "($SKIPPED_NAMES).*: test$" || true
+        grep -Fv "${RELEASE_TESTS[@]/#/-e}" | grep -Ec "($SKIPPED_NAMES).*: test$" || true
 }
 
 # report MODE STATUS: prints the last line, with what ran and how to run the rest.
 report() {
     local suite rest='' result=Passed noun=tests
+    local release='For the full bounds, Firefox and the doc comments, run ./runme.sh test --full'
     [ "$RAN" != 1 ] || noun='test'
     [ "$2" = 0 ] || result=FAILED
     case $1 in
         everyday) suite='the everyday suite' rest='For the rest (browsers, servers, model checks, faults), run ./runme.sh test --slow' ;;
         quick) suite='the tests in process' rest='For real shops, run ./runme.sh test; for all tests, ./runme.sh test --all' ;;
-        slow) suite='the slow suite' rest='For the rest, run ./runme.sh test' ;;
-        all) suite='the everyday suite and the slow suite' ;;
+        slow) suite='the slow suite' rest="For the everyday suite, run ./runme.sh test. $release" ;;
+        all) suite='the everyday suite and the slow suite' rest=$release ;;
+        full) suite='the tests before a release' rest='For the rest, run ./runme.sh test --all' ;;
         selection)
             suite='the selected tests' rest='For all tests, run ./runme.sh test --all'
             [ "$TEST_PROFILE" != dev ] || rest="To select model checks and fault tests too, add --slow. $rest"
             ;;
     esac
-    if [ -n "$MISSING" ] && { [ "$1" = selection ] || [ "$1" = quick ] || [ -z "$SKIPPED_NAMES" ]; }; then
+    if [ -n "$MISSING" ] && { [ "$1" = selection ] || [ "$1" = quick ] || [ "$1" = full ]; }; then
         rest="Tests that need these were skipped: $MISSING. $rest"
     elif [ -n "$MISSING" ]; then
         rest="$(count_skipped) more were skipped, because they need: $MISSING. $rest"
@@ -146,14 +150,14 @@ run_tests() {
     case ${1:-} in
         '') mode=everyday ;;
         --quick) mode=quick; shift ;;
-        --slow | --all)
+        --slow | --all | --full)
             TEST_PROFILE=optimised
             [ $# != 1 ] || mode=${1#--}
             shift
             ;;
     esac
     case $mode in
-        slow | all) need cc gcc "a C compiler, which builds SQLite" || exit 1 ;;
+        slow | all | full) need cc gcc "a C compiler, which builds SQLite" || exit 1 ;;
         *) has cc || die "cc is missing: install a C compiler, which builds SQLite. On Debian or Ubuntu: sudo apt install gcc" ;;
     esac
     case $mode in
@@ -161,6 +165,7 @@ run_tests() {
         quick) run_quick "$@" ;;
         slow) run_slow ;;
         all) run '' && run_slow ;;
+        full) run_full ;;
         selection) run_selection "$@" ;;
     esac || status=$?
     case " $* " in *" --no-run "* | *" --list "* | *" --help "* | *" -h "*) return $status ;; esac

@@ -12,13 +12,14 @@ has_age() { has age && has age-keygen; }
 has_caddy() { has caddy; }
 has_chromium() { has chromium && has chromedriver; }
 has_curl() { has curl; }
-has_firefox() { has geckodriver && { has firefox-esr || has firefox; }; }
+has_firefox() { has firefox-esr || has firefox; }
 has_fonts() { [[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf && -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ]]; }
 has_keepalived() { has_server keepalived && [ -x /usr/bin/curl ]; }
 has_nginx() { has_server nginx; }
 has_node() { has node; }
 has_pdftotext() { has pdftotext; }
 has_pebble() { has pebble; }
+has_promtool() { has promtool; }
 has_zbar() { has zbarimg && has pdftoppm; }
 has_ssh() { has dropbear && has ssh-keygen && has ip; }
 has_zookeeper() { has java && { [[ -f /usr/share/java/zookeeper.jar && -d /usr/share/zookeeper ]] || has zkServer.sh; }; }
@@ -57,7 +58,7 @@ install_server() (
     [ "$is_new" = 0 ] || { systemctl disable "$server" || update-rc.d "$server" disable; } >/dev/null 2>&1 || true
 )
 
-# provide NAME PACKAGES [INSTALLER]: skips the tests with_NAME unless their program is there. Only the whole slow suite installs it.
+# provide NAME PACKAGES [INSTALLER]: skips the tests with_NAME unless their program is there. Only a whole suite installs it.
 provide() {
     "has_$1" && return 0
     if [ "$MAY_INSTALL" = 1 ] && can_install; then
@@ -74,29 +75,44 @@ install_python_package() {
     return 1
 }
 
-# Gives the tests a Python with Stripe's library, in the release of the API version that crates/payments names.
-provide_stripe_library() {
-    local version=17.2.0 venv
-    venv=$TARGET/stripe-$version
-    export STRIPE_PYTHON=$venv/bin/python
-    "$STRIPE_PYTHON" -c 'import stripe' 2>/dev/null && return 0
+# provide_from_python NAME PACKAGE VERSION: skips the tests with_NAME unless the package is in $TARGET/PACKAGE-VERSION.
+provide_from_python() {
+    local venv=$TARGET/$2-$3
+    "$venv/bin/pip" show "$2" >/dev/null 2>&1 && return 0
     if [ "$MAY_INSTALL" = 1 ]; then
-        install_python_package "$venv" "stripe==$version" && return 0
-        [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but python3 can't install stripe $version."
+        install_python_package "$venv" "$2==$3" && return 0
+        [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but python3 can't install $2 $3."
     fi
-    skip stripe_library "stripe $version for Python, which ./runme.sh test --slow installs with python3 and its venv"
+    skip "$1" "$2 $3 for Python, which ./runme.sh test --slow installs with python3 and its venv"
 }
 
-# Puts the S3 server MinIO on the path. Debian has no package of it, but conda-forge has.
-provide_minio() {
-    local prefix=$TARGET/minio
-    export PATH=$PATH:$prefix/bin
-    has minio && return 0
+# Gives the tests a Python with Stripe's library, in the release of the API version that crates/payments names.
+provide_stripe_library() {
+    local version=17.2.0
+    export STRIPE_PYTHON=$TARGET/stripe-$version/bin/python
+    provide_from_python stripe_library stripe $version
+}
+
+provide_schemathesis() {
+    local version=4.32.5
+    export SCHEMATHESIS=$TARGET/schemathesis-$version/bin/st
+    provide_from_python schemathesis schemathesis $version
+}
+
+# provide_from_conda NAME PROGRAM PACKAGE: skips the tests with_NAME unless the program is on the path. For what Debian lacks.
+provide_from_conda() {
+    export PATH=$PATH:$TARGET/$2/bin
+    has "$2" && return 0
     if [ "$MAY_INSTALL" = 1 ] && has micromamba; then
-        micromamba create -y -q -p "$prefix" -c conda-forge minio-server >/dev/null 2>&1 && has minio && return 0
-        [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but micromamba can't install minio-server."
+        install_from_conda "$3" "$TARGET/$2" && has "$2" && return 0
+        [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but micromamba can't install $3."
     fi
-    skip minio "minio, which ./runme.sh test --slow installs from conda-forge if micromamba is there"
+    skip "$1" "$2, which is installed from conda-forge if micromamba is there"
+}
+
+provide_firefox() {
+    provide firefox firefox-esr
+    provide_from_conda firefox geckodriver geckodriver
 }
 
 # Provides the programs that tests in process run.
@@ -119,15 +135,14 @@ provide_programs() {
     provide postgres postgresql
     provide ssh "dropbear-bin openssh-client iproute2"
     provide age age
-    provide_minio
+    provide_from_conda minio minio minio-server
+    provide_schemathesis
     provide curl curl
     provide pebble pebble
     provide caddy caddy install_server
     provide nginx nginx install_server
     provide keepalived "keepalived curl" install_server
     # Debian 12 has it only in the package of the whole server.
-    has promtool || skip promtool "promtool, of Prometheus"
-    # No package of Debian provides these two.
-    has_firefox || skip firefox "Firefox with geckodriver"
+    provide promtool prometheus install_server
     has_namespaces || skip namespaces "network namespaces, which need root and iproute2"
 }
