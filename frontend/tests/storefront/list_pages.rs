@@ -229,6 +229,12 @@ async fn a_guests_lists_are_remembered_for_them_alone_until_they_are_forgotten()
     let kept = stage.request(Method::GET, "/lists").header("Cookie", &browser.cookie).header("Sec-Fetch-Dest", "empty");
     let kept = Stage::send(kept).await;
     assert!(kept.status == 200 && !kept.body.contains(&path) && !kept.body.contains("data-owner"), "{}", kept.body);
+    // Chromium and Firefox, when the service worker passes a visit on.
+    for mode in ["navigate", "same-origin"] {
+        let visit = stage.request(Method::GET, "/lists").header("Cookie", &browser.cookie);
+        let page = Stage::send(visit.header("Sec-Fetch-Dest", "empty").header("Sec-Fetch-Mode", mode)).await;
+        assert!(page.body.contains(&path), "{mode}: {}", page.body);
+    }
     forgets(&mut browser, &path).await;
     assert!(!is_known(&mut browser, &path).await);
     assert!(browser.opens(&path).await.body.contains("a kite"), "the list itself stays");

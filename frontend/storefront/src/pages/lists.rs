@@ -111,10 +111,11 @@ pub(super) async fn lists(
     Ok(visit.answered(&shop, &request, answer))
 }
 
-/// Whether the service worker requests the page to store it. When it loads a page for the visitor, the mode is `navigate`.
+/// Whether the service worker requests the page to store it. When it loads a page for the visitor, the mode is `navigate`
+/// in Chromium and `same-origin` in Firefox.
 fn is_for_offline_use(request: &HttpRequest) -> bool {
     let says = |name: &str, value: &str| request.headers().get(name).is_some_and(|actual| actual == value);
-    says("sec-fetch-dest", "empty") && !says("sec-fetch-mode", "navigate")
+    says("sec-fetch-dest", "empty") && !says("sec-fetch-mode", "navigate") && !says("sec-fetch-mode", "same-origin")
 }
 
 /// Creates or opens a list, puts the chosen book on it, and redirects to it. Or forgets a list.
