@@ -11,7 +11,7 @@
 # The everyday suite shares the build of the first start, unless TEST_PROFILE names another profile of Cargo.toml.
 TEST_PROFILE=${TEST_PROFILE:-dev}
 
-# Parts of the names of the tests that are run before a release. Each repeats a test of the slow suite at a larger size, or in Firefox.
+# Parts of the names of the tests that are run before a release. They are larger versions or variants of the slow suite's tests.
 RELEASE_TESTS=(full_bounds with_firefox)
 
 REPORTS=target/nextest/${NEXTEST_PROFILE:-default}
