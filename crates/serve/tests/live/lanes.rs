@@ -146,7 +146,9 @@ async fn a_request_is_busy_at_once_if_the_queue_is_full() {
     running.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+// On one thread, all three requests are queued before the first call starts. Otherwise each might get a call of its own, and the
+// third would find no free slot.
+#[tokio::test]
 async fn a_timeout_of_a_call_is_returned_to_all_its_callers() {
     let squarer = Squarer::new(0);
     let deadline = Duration::from_millis(100);
