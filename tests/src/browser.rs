@@ -1,11 +1,12 @@
 //! Controls a real browser with its own profile, to test pages with and without JavaScript.
 //!
 //! The tests use `WebDriver`, a W3C protocol with HTTP and JSON; this module has the commands that they need. The browsers
-//! must be installed: `./runme.sh test --slow` does that if it can. Differences between browsers are in `engine` and `looks`.
+//! must be installed: `./runme.sh test --slow` does that if it can. Differences between browsers are in `engine`, `input` and `looks`.
 
 mod audit;
 mod driver;
 mod engine;
+mod input;
 mod keys;
 mod looks;
 mod session;
@@ -20,13 +21,10 @@ use base64::Engine as _;
 use serde_json::{Value, json};
 use session::Session;
 use std::fs;
-use std::path::Path;
 use std::time::Duration;
 
 /// Time limit until a page shows the expected content.
 const SHOWN_WITHIN: Duration = Duration::from_secs(20);
-/// The key of an element's id in the protocol.
-const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
 /// A browser, which starts with one tab.
 #[derive(Debug)]
@@ -161,35 +159,6 @@ impl Browser<'_> {
             if is_it(&texts) { Ok(()) } else { Err(format!("{texts:?} at {}", self.address().await)) }
         })
         .await;
-    }
-
-    /// Sends a command to the first matching element. Repeats it until it succeeds, because the page may be about to change.
-    async fn does(&self, selector: &str, command: &str, body: &Value) {
-        wait_until(SHOWN_WITHIN, &format!("{selector} is there"), async || {
-            let locator = json!({"using": "css selector", "value": selector});
-            let found = self.session.tried("POST", "/element", Some(&locator)).await?;
-            let element = found[ELEMENT].as_str().ok_or("it has no name")?;
-            self.session.tried("POST", &format!("/element/{element}/{command}"), Some(body)).await
-        })
-        .await;
-    }
-
-    /// Clicks an element.
-    pub async fn clicks(&self, selector: &str) {
-        self.does(selector, "click", &json!({})).await;
-    }
-
-    /// Replaces the text of a field.
-    pub async fn types(&self, selector: &str, text: &str) {
-        // Selects the text with Control and A, as people do. Clearing the field would take its focus away, and the page
-        // might fill the field again.
-        self.does(selector, "value", &json!({"text": "\u{e009}a"})).await;
-        self.does(selector, "value", &json!({"text": text})).await;
-    }
-
-    /// Selects a local file in a file field.
-    pub async fn chooses(&self, selector: &str, file: &Path) {
-        self.does(selector, "value", &json!({"text": file.to_string_lossy()})).await;
     }
 
     /// Saves a screenshot under `target/browser/`, or `target/browser/firefox/` for Firefox. Does so only if `PICTURES`
