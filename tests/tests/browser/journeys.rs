@@ -2,7 +2,7 @@
 //! die.
 
 use crate::shopping::fills_in;
-use crate::{SAVED, Way, both_ways, goes_to_the_desk, makes_list, puts, puts_in_cart, shop_with};
+use crate::{SAVED, Way, goes_to_the_desk, makes_list, puts, puts_in_cart, shop_with};
 use ::cluster::Tier;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -11,13 +11,16 @@ use tests::{Browser, Cluster, Engine, HoldingProxy, wait_until};
 use uuid::Uuid;
 
 in_each_browser! {
-    a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_again_elsewhere,
-    two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought,
     late_buyer_sees_sold_out_without_javascript,
-    of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_sees_nothing,
     what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_itself,
-    a_checkout_succeeds_while_a_replica_is_killed,
-    the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing,
+}
+
+in_each_way! {
+    a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_again_elsewhere: WithoutScript,
+    two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought: WithScript,
+    of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_sees_nothing: WithoutScript,
+    a_checkout_succeeds_while_a_replica_is_killed: WithScript,
+    the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing: WithoutScript,
 }
 
 /// Time limit until replicas agree.
@@ -137,64 +140,63 @@ async fn put_in_cart_from_page(browser: &Browser<'_>, way: Way, url: &str, item:
     puts_in_cart(browser, way).await;
 }
 
-async fn a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_again_elsewhere(engine: Engine) {
+async fn a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_again_elsewhere(
+    engine: Engine,
+    way: Way,
+) {
     let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     shop.wait_for_search_index(TIMEOUT).await;
     let url = shop.url("frontend");
-    both_ways(&driver, async |browser, way| {
-        browser.opens(&url).await;
-        browser.types("#q", "Hermann Melvile").await;
-        browser.clicks(".find button").await;
-        browser.says("#results .notice a", "herman melville").await;
-        browser.keeps_picture(&format!("journey-misspelt-{}", way.name())).await;
-        browser.clicks("#results a[href='/books/18']").await;
-        browser.says("h1", "Moby-Dick; or, The Whale").await;
-        puts_in_cart(&browser, way).await;
-        browser.clicks("main button[value='/checkout']").await;
-        let receipt = orders(&browser).await;
-        let number = browser.texts("h1").await.concat().split(' ').next_back().expect("a number").to_owned();
-        browser.keeps_picture(&format!("journey-receipt-{}", way.name())).await;
-        let elsewhere = driver.browser().await;
-        elsewhere.opens(&format!("{}/orders", shop.url("frontendB"))).await;
-        elsewhere.types("#number", &number).await;
-        elsewhere.types("main #email", "ada@example.org").await;
-        elsewhere.types("main #name", "Ada Lovelace").await;
-        elsewhere.clicks("section.more form button").await;
-        elsewhere.says(".stamp", "Ordered").await;
-        assert_eq!(id(&elsewhere.address().await), id(&receipt));
-        assert!(id(&receipt).is_some(), "{receipt}");
-    })
-    .await;
+    let browser = way.browser(&driver).await;
+    browser.opens(&url).await;
+    browser.types("#q", "Hermann Melvile").await;
+    browser.clicks(".find button").await;
+    browser.says("#results .notice a", "herman melville").await;
+    browser.keeps_picture(&format!("journey-misspelt-{}", way.name())).await;
+    browser.clicks("#results a[href='/books/18']").await;
+    browser.says("h1", "Moby-Dick; or, The Whale").await;
+    puts_in_cart(&browser, way).await;
+    browser.clicks("main button[value='/checkout']").await;
+    let receipt = orders(&browser).await;
+    let number = browser.texts("h1").await.concat().split(' ').next_back().expect("a number").to_owned();
+    browser.keeps_picture(&format!("journey-receipt-{}", way.name())).await;
+    let elsewhere = driver.browser().await;
+    elsewhere.opens(&format!("{}/orders", shop.url("frontendB"))).await;
+    elsewhere.types("#number", &number).await;
+    elsewhere.types("main #email", "ada@example.org").await;
+    elsewhere.types("main #name", "Ada Lovelace").await;
+    elsewhere.clicks("section.more form button").await;
+    elsewhere.says(".stamp", "Ordered").await;
+    assert_eq!(id(&elsewhere.address().await), id(&receipt));
+    assert!(id(&receipt).is_some(), "{receipt}");
 }
 
-async fn two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought(engine: Engine) {
+async fn two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought(engine: Engine, way: Way) {
     let (shop, driver) = shop_with(engine, Cluster::replicated().frontends(2)).await;
     let (at_home, away) = (shop.url("frontend"), shop.url("frontendB"));
-    both_ways(&driver, async |browser, way| {
-        let (email, password) = (format!("ada-{}@example.org", way.name()), "correct horse");
-        put_in_cart_from_page(&browser, way, &at_home, 1).await;
-        browser.opens(&format!("{at_home}/sign-up?next=%2Fcart")).await;
-        browser.types("#email", &email).await;
-        browser.types("#password", password).await;
-        browser.clicks(".ask button").await;
-        browser.says("h1", "Your basket").await;
-        let elsewhere = way.browser(&driver).await;
-        put_in_cart_from_page(&elsewhere, way, &away, 2).await;
-        elsewhere.opens(&format!("{away}/sign-in?next=%2Fcart")).await;
-        elsewhere.types("#email", &email).await;
-        elsewhere.types("#password", password).await;
-        elsewhere.clicks(".ask button").await;
-        elsewhere.says(".total span", "Subtotal (2 items)").await;
-        elsewhere.keeps_picture(&format!("journey-union-{}", way.name())).await;
-        elsewhere.clicks("main button[value='/checkout']").await;
-        orders(&elsewhere).await;
-        let titles = ["How to get a good grade in 677 in 20 minutes a day.", "RPCs for Dummies."];
-        elsewhere.shows(".receipt tbody th", &titles).await;
-        browser.opens(&format!("{at_home}/cart")).await;
-        browser.says("h1", "Your basket").await;
-        assert_eq!(browser.texts(".row").await, [""; 0], "the purchased items have left the cart");
-    })
-    .await;
+    let browser = way.browser(&driver).await;
+    let (email, password) = ("ada@example.org", "correct horse");
+    put_in_cart_from_page(&browser, way, &at_home, 1).await;
+    browser.opens(&format!("{at_home}/sign-up?next=%2Fcart")).await;
+    browser.types("#email", email).await;
+    browser.types("#password", password).await;
+    browser.clicks(".ask button").await;
+    browser.says("h1", "Your basket").await;
+    let elsewhere = way.browser(&driver).await;
+    put_in_cart_from_page(&elsewhere, way, &away, 2).await;
+    elsewhere.opens(&format!("{away}/sign-in?next=%2Fcart")).await;
+    elsewhere.types("#email", email).await;
+    elsewhere.types("#password", password).await;
+    elsewhere.clicks(".ask button").await;
+    elsewhere.says(".total span", "Subtotal (2 items)").await;
+    elsewhere.keeps_picture(&format!("journey-union-{}", way.name())).await;
+    elsewhere.clicks("main button[value='/checkout']").await;
+    orders(&elsewhere).await;
+    let titles = ["How to get a good grade in 677 in 20 minutes a day.", "RPCs for Dummies."];
+    elsewhere.shows(".receipt tbody th", &titles).await;
+    browser.opens(&format!("{at_home}/cart")).await;
+    browser.says("h1", "Your basket").await;
+    assert_eq!(browser.texts(".row").await, [""; 0], "the purchased items have left the cart");
 }
 
 async fn late_buyer_sees_sold_out_without_javascript(engine: Engine) {
@@ -214,35 +216,33 @@ async fn late_buyer_sees_sold_out_without_javascript(engine: Engine) {
     browser.says("#offer .stock", "Sold out").await;
 }
 
-async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_sees_nothing(engine: Engine) {
+async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_sees_nothing(engine: Engine, way: Way) {
     let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     let owner = driver.browser().await;
-    let before = shop.customer().looks_up(11).await.expect("a book").count;
-    both_ways(&driver, async |second, way| {
-        let (path, to_give) = makes_gift_list(&owner, &shop, &format!("Birthday {}", way.name())).await;
-        let first = driver.browser().await;
-        first.opens(&format!("{}{to_give}", shop.url("frontend"))).await;
-        second.opens(&format!("{}{to_give}", shop.url("frontendB"))).await;
-        second.says(".line .title", "Dubliners").await;
-        let before = visible_to_owner(&owner, &path).await;
-        second.clicks(".give button").await;
-        fills_in(&second).await;
-        first.clicks(".give button").await;
-        orders(&first).await;
-        second.clicks("#order").await;
-        second.says(".notice", "Someone is already giving this book. Nothing has been ordered.").await;
-        second.says(".given", "Already taken").await;
-        second.keeps_picture(&format!("journey-gift-{}", way.name())).await;
-        opens_again(&owner, &shop, &path).await;
-        assert_eq!(owner.texts(".given").await, [""; 0], "the owner sees nothing of it");
-        let after = visible_to_owner(&owner, &path).await;
-        let new: Vec<&String> = after.iter().filter(|line| !before.contains(line)).collect();
-        assert!(new.is_empty() && after.len() == before.len(), "the gift is revealed to the owner's browser: {new:#?}");
-    })
-    .await;
+    let stocked = shop.customer().looks_up(11).await.expect("a book").count;
+    let second = way.browser(&driver).await;
+    let (path, to_give) = makes_gift_list(&owner, &shop, "Birthday").await;
+    let first = driver.browser().await;
+    first.opens(&format!("{}{to_give}", shop.url("frontend"))).await;
+    second.opens(&format!("{}{to_give}", shop.url("frontendB"))).await;
+    second.says(".line .title", "Dubliners").await;
+    let before = visible_to_owner(&owner, &path).await;
+    second.clicks(".give button").await;
+    fills_in(&second).await;
+    first.clicks(".give button").await;
+    orders(&first).await;
+    second.clicks("#order").await;
+    second.says(".notice", "Someone is already giving this book. Nothing has been ordered.").await;
+    second.says(".given", "Already taken").await;
+    second.keeps_picture(&format!("journey-gift-{}", way.name())).await;
+    opens_again(&owner, &shop, &path).await;
+    assert_eq!(owner.texts(".given").await, [""; 0], "the owner sees nothing of it");
+    let after = visible_to_owner(&owner, &path).await;
+    let new: Vec<&String> = after.iter().filter(|line| !before.contains(line)).collect();
+    assert!(new.is_empty() && after.len() == before.len(), "the gift is revealed to the owner's browser: {new:#?}");
     shop.wait_for_complete_carts(TIMEOUT).await;
     let left = shop.customer().looks_up(11).await.expect("a book").count;
-    assert_eq!(left, before - 2, "one copy of each list is sold");
+    assert_eq!(left, stocked - 1, "one copy is sold");
 }
 
 async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_itself(engine: Engine) {
@@ -260,7 +260,7 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
     assert_eq!(browser.errors().await, [""; 0]);
 }
 
-async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
+async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine, way: Way) {
     let (shop, driver) = shop_with(engine, Cluster::replicated()).await;
     wait_until(TIMEOUT, "the catalog that survives has copies to sell", async || {
         let report = shop.get("catalogB", "/readyz").await;
@@ -268,51 +268,47 @@ async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
     })
     .await;
     let proxy = HoldingProxy::start(&shop.url("frontend"), "POST /checkout ").await;
+    let browser = way.browser(&driver).await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
-        both_ways(&driver, async |browser, way| {
-            let (left, stored) = (left(&shop, 1).await, shop.orders("orderA").await.expect("an answer"));
-            put_in_cart_from_page(&browser, way, proxy.url(), 1).await;
-            browser.clicks("main button[value='/checkout']").await;
-            browser.says("h1", "Checkout").await;
-            let (receipt, victim) = futures::join!(orders(&browser), kill_during_checkout(&shop, &proxy, tier));
-            browser.keeps_picture(&format!("journey-{tier}-dies-{}", way.name())).await;
-            shop.launch(&victim);
-            shop.wait_until_ready(&victim).await;
-            shop.wait_for_agreement(TIMEOUT).await;
-            let orders = shop.orders("orderB").await.expect("an answer");
-            let [order] = orders.difference(&stored).collect::<Vec<_>>()[..] else { panic!("{victim}: {orders:?}") };
-            assert_eq!((order.item, order.quantity, id(&receipt)), (1, 1, Some(order.uuid)), "{victim}");
-            assert_eq!(self::left(&shop, 1).await, left - 1, "{victim}: one copy is sold");
-        })
-        .await;
+        let (left, stored) = (left(&shop, 1).await, shop.orders("orderA").await.expect("an answer"));
+        put_in_cart_from_page(&browser, way, proxy.url(), 1).await;
+        browser.clicks("main button[value='/checkout']").await;
+        browser.says("h1", "Checkout").await;
+        let (receipt, victim) = futures::join!(orders(&browser), kill_during_checkout(&shop, &proxy, tier));
+        browser.keeps_picture(&format!("journey-{tier}-dies-{}", way.name())).await;
+        shop.launch(&victim);
+        shop.wait_until_ready(&victim).await;
+        shop.wait_for_agreement(TIMEOUT).await;
+        let orders = shop.orders("orderB").await.expect("an answer");
+        let [order] = orders.difference(&stored).collect::<Vec<_>>()[..] else { panic!("{victim}: {orders:?}") };
+        assert_eq!((order.item, order.quantity, id(&receipt)), (1, 1, Some(order.uuid)), "{victim}");
+        assert_eq!(self::left(&shop, 1).await, left - 1, "{victim}: one copy is sold");
     }
 }
 
-async fn the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing(engine: Engine) {
+async fn the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing(engine: Engine, way: Way) {
     let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
-    both_ways(&driver, async |browser, way| {
-        put_in_cart_from_page(&browser, way, &shop.url("frontend"), 2).await;
-        browser.clicks("main button[value='/checkout']").await;
-        let receipt = orders(&browser).await;
-        let heading = browser.texts("h1").await.concat();
-        let anywhere = way.browser(&driver).await;
-        let there = receipt.replace(&shop.url("frontend"), &shop.url("frontendB"));
-        anywhere.opens(&there).await;
-        anywhere.says("h1", &heading).await;
-        anywhere.shows(".receipt tbody th", &["RPCs for Dummies."]).await;
-        assert_eq!(anywhere.texts(".after a[href='/orders']").await, [""; 0], "it is not the order of this browser");
-        // Changes one digit.
-        let secret = id(&receipt).expect("a secret").to_string();
-        let changed = format!("{}{}", &secret[..35], if secret.ends_with('0') { '1' } else { '0' });
-        let wrong = there.replace(&secret, &changed);
-        anywhere.opens(&wrong).await;
-        anywhere.says(".failure .code", "404").await;
-        let answer = shop.customer().opens(&wrong.replace(&shop.url("frontendB"), "")).await;
-        answer.has_status(404);
-        for what in [heading.as_str(), secret.as_str(), "RPCs", "10.00", "Ordered"] {
-            assert!(!answer.text.contains(what), "{what} is visible without the order's link: {answer}");
-            assert!(!anywhere.texts("html").await.concat().contains(what), "{what}");
-        }
-    })
-    .await;
+    let browser = way.browser(&driver).await;
+    put_in_cart_from_page(&browser, way, &shop.url("frontend"), 2).await;
+    browser.clicks("main button[value='/checkout']").await;
+    let receipt = orders(&browser).await;
+    let heading = browser.texts("h1").await.concat();
+    let anywhere = way.browser(&driver).await;
+    let there = receipt.replace(&shop.url("frontend"), &shop.url("frontendB"));
+    anywhere.opens(&there).await;
+    anywhere.says("h1", &heading).await;
+    anywhere.shows(".receipt tbody th", &["RPCs for Dummies."]).await;
+    assert_eq!(anywhere.texts(".after a[href='/orders']").await, [""; 0], "it is not the order of this browser");
+    // Changes one digit.
+    let secret = id(&receipt).expect("a secret").to_string();
+    let changed = format!("{}{}", &secret[..35], if secret.ends_with('0') { '1' } else { '0' });
+    let wrong = there.replace(&secret, &changed);
+    anywhere.opens(&wrong).await;
+    anywhere.says(".failure .code", "404").await;
+    let answer = shop.customer().opens(&wrong.replace(&shop.url("frontendB"), "")).await;
+    answer.has_status(404);
+    for what in [heading.as_str(), secret.as_str(), "RPCs", "10.00", "Ordered"] {
+        assert!(!answer.text.contains(what), "{what} is visible without the order's link: {answer}");
+        assert!(!anywhere.texts("html").await.concat().contains(what), "{what}");
+    }
 }

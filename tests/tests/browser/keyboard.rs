@@ -1,16 +1,19 @@
 //! Journeys with the keyboard only. The focus must always be visible, reach every control, and be able to leave it.
 
-use crate::{SAVED, Way, both_ways, goes_to_the_desk, makes_list, puts, shop};
+use crate::{SAVED, Way, goes_to_the_desk, makes_list, puts, shop};
 use serde_json::{Value, json};
 use std::time::Duration;
 use tests::{Browser, Engine, Key, wait_until};
 
 in_each_browser! {
-    a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_short,
-    a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus,
-    an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out,
     who_is_on_a_link_of_a_picture_that_changes_stays_there,
     the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways,
+}
+
+in_each_way! {
+    a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_short: WithScript,
+    a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus: WithScript,
+    an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out: WithScript,
 }
 
 /// Time limit until replicas agree and pages show it.
@@ -64,128 +67,122 @@ async fn open_filters(browser: &Browser<'_>, url: &str) {
     browser.opens(url).await;
 }
 
-async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_short(engine: Engine) {
+async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_short(engine: Engine, way: Way) {
     let (shop, driver) = shop(engine).await;
     shop.wait_for_search_index(TIMEOUT).await;
-    both_ways(&driver, async |browser, way| {
-        browser.opens(&shop.url("frontend")).await;
-        browser.presses(Key::Tab).await;
-        browser.wait_for_focus(".skip").await;
-        browser.keeps_picture(&format!("keyboard-skip-{}", way.name())).await;
-        browser.presses(Key::Enter).await;
-        browser.presses(Key::Tab).await;
-        browser.wait_for_focus("main *").await;
-        open_filters(&browser, &shop.url("frontend")).await;
-        if way == Way::WithScript {
-            fill_field(&browser, "#q", "Moby").await;
-            browser.says("#suggestions li .title", "Moby-Dick; or, The Whale").await;
-            browser.presses(Key::Down).await;
-        } else {
-            fill_field(&browser, "#q", "Moby-Dick").await;
-        }
-        browser.sends(Key::Enter).await;
-        follow_link(&browser, "#results a[href='/books/18']").await;
-        browser.says("h1", "Moby-Dick; or, The Whale").await;
-        browser.walks_to(".buy .quiet").await;
-        sends(&browser, way, Key::Enter).await;
-        if way == Way::WithScript {
-            follow_link(&browser, ".toast a").await;
-        }
-        browser.says("h1", "Your basket").await;
-        fill_field(&browser, "#quantity-18", "50").await;
-        browser.sends(Key::Enter).await;
-        browser.says(".total span", "Subtotal (50 items)").await;
-        browser.wait_for_focus(".notice").await;
-        follow_link(&browser, "main [name=next]").await;
-        fill_field(&browser, "#name", "A Guest").await;
-        fill_field(&browser, "#email", "guest@example.org").await;
-        follow_link(&browser, "#order").await;
-        browser.says("#trouble", "We don’t have enough copies of one book, so we haven’t placed your order").await;
-        browser.wait_for_focus(".errors").await;
-        browser.keeps_picture(&format!("keyboard-errors-{}", way.name())).await;
-        browser.walks_to(".errors a").await;
-        browser.presses(Key::Enter).await;
-        browser.wait_for_focus("#mend-18").await;
-        browser.sends(Key::Space).await;
-        browser.says("#order", "Place order (€75.60 to pay)").await;
-        browser.wait_for_focus(".total").await;
-        browser.walks_to("#order").await;
-        browser.sends(Key::Space).await;
-        browser.says(".stamp", "Ordered").await;
-        shop.operator().puts("catalogA", 18, &json!({"delta": 4})).await.has_status(201);
-        shop.wait_for_agreement(TIMEOUT).await;
-    })
-    .await;
+    let browser = way.browser(&driver).await;
+    browser.opens(&shop.url("frontend")).await;
+    browser.presses(Key::Tab).await;
+    browser.wait_for_focus(".skip").await;
+    browser.keeps_picture(&format!("keyboard-skip-{}", way.name())).await;
+    browser.presses(Key::Enter).await;
+    browser.presses(Key::Tab).await;
+    browser.wait_for_focus("main *").await;
+    open_filters(&browser, &shop.url("frontend")).await;
+    if way == Way::WithScript {
+        fill_field(&browser, "#q", "Moby").await;
+        browser.says("#suggestions li .title", "Moby-Dick; or, The Whale").await;
+        browser.presses(Key::Down).await;
+    } else {
+        fill_field(&browser, "#q", "Moby-Dick").await;
+    }
+    browser.sends(Key::Enter).await;
+    follow_link(&browser, "#results a[href='/books/18']").await;
+    browser.says("h1", "Moby-Dick; or, The Whale").await;
+    browser.walks_to(".buy .quiet").await;
+    sends(&browser, way, Key::Enter).await;
+    if way == Way::WithScript {
+        follow_link(&browser, ".toast a").await;
+    }
+    browser.says("h1", "Your basket").await;
+    fill_field(&browser, "#quantity-18", "50").await;
+    browser.sends(Key::Enter).await;
+    browser.says(".total span", "Subtotal (50 items)").await;
+    browser.wait_for_focus(".notice").await;
+    follow_link(&browser, "main [name=next]").await;
+    fill_field(&browser, "#name", "A Guest").await;
+    fill_field(&browser, "#email", "guest@example.org").await;
+    follow_link(&browser, "#order").await;
+    browser.says("#trouble", "We don’t have enough copies of one book, so we haven’t placed your order").await;
+    browser.wait_for_focus(".errors").await;
+    browser.keeps_picture(&format!("keyboard-errors-{}", way.name())).await;
+    browser.walks_to(".errors a").await;
+    browser.presses(Key::Enter).await;
+    browser.wait_for_focus("#mend-18").await;
+    browser.sends(Key::Space).await;
+    browser.says("#order", "Place order (€75.60 to pay)").await;
+    browser.wait_for_focus(".total").await;
+    browser.walks_to("#order").await;
+    browser.sends(Key::Space).await;
+    browser.says(".stamp", "Ordered").await;
 }
 
-async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(engine: Engine) {
+async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(engine: Engine, way: Way) {
     let (shop, driver) = shop(engine).await;
-    both_ways(&driver, async |browser, way| {
-        let wait_for_script = async || {
-            if way == Way::WithScript {
-                browser.wait_for_script().await;
-            }
-        };
-        browser.opens(&format!("{}/lists", shop.url("frontend"))).await;
-        wait_for_script().await;
-        fill_field(&browser, "main input[name=name]", "By keyboard").await;
-        browser.presses(Key::Tab).await;
-        browser.wait_for_focus("main select[name=kind]").await;
-        browser.writes("Gift").await;
-        browser.presses(Key::Tab).await;
-        browser.sends(Key::Enter).await;
-        browser.says("h1", "By keyboard").await;
-        wait_for_script().await;
-        browser.says("#kind", "Gift list").await;
-        let list = browser.address().await;
-        for what in ["Momo", "4"] {
-            fill_field(&browser, "#what", what).await;
-            sends(&browser, way, Key::Enter).await;
-            wait_for_property(&browser, "#what", "value", json!("")).await;
+    let browser = way.browser(&driver).await;
+    let wait_for_script = async || {
+        if way == Way::WithScript {
+            browser.wait_for_script().await;
         }
-        browser.says("[data-item=Momo] .title", "Momo").await;
-        let edit = async |item: &str| {
-            browser.walks_to(&format!("[data-item='{item}'] summary")).await;
-            browser.presses(Key::Enter).await;
-        };
+    };
+    browser.opens(&format!("{}/lists", shop.url("frontend"))).await;
+    wait_for_script().await;
+    fill_field(&browser, "main input[name=name]", "By keyboard").await;
+    browser.presses(Key::Tab).await;
+    browser.wait_for_focus("main select[name=kind]").await;
+    browser.writes("Gift").await;
+    browser.presses(Key::Tab).await;
+    browser.sends(Key::Enter).await;
+    browser.says("h1", "By keyboard").await;
+    wait_for_script().await;
+    browser.says("#kind", "Gift list").await;
+    let list = browser.address().await;
+    for what in ["Momo", "4"] {
+        fill_field(&browser, "#what", what).await;
+        sends(&browser, way, Key::Enter).await;
+        wait_for_property(&browser, "#what", "value", json!("")).await;
+    }
+    browser.says("[data-item=Momo] .title", "Momo").await;
+    let edit = async |item: &str| {
+        browser.walks_to(&format!("[data-item='{item}'] summary")).await;
+        browser.presses(Key::Enter).await;
+    };
+    edit("4").await;
+    fill_field(&browser, "[data-item='4'] [name=count]", "3").await;
+    sends(&browser, way, Key::Enter).await;
+    browser.says("[data-item='4'] .times", "× 3").await;
+    if way == Way::WithoutScript {
         edit("4").await;
-        fill_field(&browser, "[data-item='4'] [name=count]", "3").await;
-        sends(&browser, way, Key::Enter).await;
-        browser.says("[data-item='4'] .times", "× 3").await;
-        if way == Way::WithoutScript {
-            edit("4").await;
-        }
-        fill_field(&browser, "[data-item='4'] [name=note]", "the blue one").await;
-        sends(&browser, way, Key::Enter).await;
-        browser.says("[data-item='4'] .note", "the blue one").await;
-        if way == Way::WithScript {
-            browser.wait_for_focus("[data-item='4'] summary").await;
-        }
-        browser.walks_to("summary:has(+ form #name-field)").await;
-        browser.presses(Key::Space).await;
-        fill_field(&browser, "#name-field", "Renamed").await;
-        sends(&browser, way, Key::Enter).await;
-        browser.says("h1", "Renamed").await;
-        edit("Momo").await;
-        browser.walks_to("[data-item=Momo] .remove button").await;
-        sends(&browser, way, Key::Space).await;
-        browser.shows("[data-item=Momo]", &[]).await;
-        if way == Way::WithScript {
-            browser.wait_for_focus("[data-item='4'] summary").await;
-            browser.says("#status", SAVED).await;
-        }
-        browser.opens(&list).await;
-        browser.says("h1", "Renamed").await;
-        browser.says("[data-item='4'] .note", "the blue one").await;
-        wait_for_property(&browser, "[data-item='4'] [name=count]", "value", json!("3")).await;
-        browser.shows("[data-item=Momo]", &[]).await;
-    })
-    .await;
+    }
+    fill_field(&browser, "[data-item='4'] [name=note]", "the blue one").await;
+    sends(&browser, way, Key::Enter).await;
+    browser.says("[data-item='4'] .note", "the blue one").await;
+    if way == Way::WithScript {
+        browser.wait_for_focus("[data-item='4'] summary").await;
+    }
+    browser.walks_to("summary:has(+ form #name-field)").await;
+    browser.presses(Key::Space).await;
+    fill_field(&browser, "#name-field", "Renamed").await;
+    sends(&browser, way, Key::Enter).await;
+    browser.says("h1", "Renamed").await;
+    edit("Momo").await;
+    browser.walks_to("[data-item=Momo] .remove button").await;
+    sends(&browser, way, Key::Space).await;
+    browser.shows("[data-item=Momo]", &[]).await;
+    if way == Way::WithScript {
+        browser.wait_for_focus("[data-item='4'] summary").await;
+        browser.says("#status", SAVED).await;
+    }
+    browser.opens(&list).await;
+    browser.says("h1", "Renamed").await;
+    browser.says("[data-item='4'] .note", "the blue one").await;
+    wait_for_property(&browser, "[data-item='4'] [name=count]", "value", json!("3")).await;
+    browser.shows("[data-item=Momo]", &[]).await;
 }
 
-async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Engine) {
+async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Engine, way: Way) {
     let (shop, driver) = shop(engine).await;
-    let browser = driver.browser().await;
+    let browser = way.browser(&driver).await;
     browser.opens(&format!("{}/desk/sign-in", shop.url("frontend"))).await;
     fill_field(&browser, "main input[name=name]", "Ann").await;
     browser.presses(Key::Tab).await;
@@ -254,6 +251,10 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
         assert!(places.is_sorted(), "{path}: the focus jumps: {there:#?}");
         let missed: Vec<&u64> = expected.iter().filter(|place| !places.contains(place)).collect();
         assert!(missed.is_empty(), "{path}: the focus does not get to {missed:?}, only to {there:#?}");
+        // Firefox runs only before a release, so it has time to go back through all pages.
+        if engine == Engine::Chromium && !["/checkout", &list, "/desk/books/11"].contains(&path) {
+            continue;
+        }
         // Reloads and tabs only as far as the last control, so that the focus stays in the page. Then tabs backwards.
         browser.reloads().await;
         browser.wait_for_script().await;

@@ -1,9 +1,10 @@
 //! The shop in German, chosen at the foot of a page.
 
-use crate::pages::{picture_name, script_errors};
+use crate::pages::{assert_pages_accessible, picture_name, script_errors};
 use crate::shopping::buys_now;
 use crate::{makes_list, puts, shop, wait_for_service_worker};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use tests::{Browser, Cluster, Engine};
 
 in_each_browser! {
@@ -20,28 +21,40 @@ async fn switch_to_german(browser: &Browser<'_>, shop: &Cluster, path: &str) {
     assert_eq!(browser.address().await, format!("{}{path}", shop.url("frontend")));
 }
 
-#[tokio::test]
-async fn every_page_in_german_fits_the_window_with_chromium() {
-    let (shop, driver) = shop(Engine::Chromium).await;
-    let browser = driver.browser().await;
-    switch_to_german(&browser, &shop, "/books/1").await;
+/// Switches to German, orders, fills the cart and makes a list. Returns the paths of all kinds of pages.
+async fn german_pages(browser: &Browser<'_>, shop: &Cluster) -> BTreeSet<String> {
+    switch_to_german(browser, shop, "/books/1").await;
     browser.says(".buy .button", "Jetzt kaufen").await;
     browser.assert_usable("de-book").await;
-    buys_now(&browser).await;
+    buys_now(browser).await;
     browser.says(".stamp", "Bestellt").await;
     let order = browser.address().await.replace(&shop.url("frontend"), "");
     browser.opens(&format!("{}/books/4", shop.url("frontend"))).await;
     browser.clicks(".buy .quiet").await;
     browser.says(".toast p", "Cooking for the Impatient Graduate Student.: In den Warenkorb gelegt.").await;
-    let list = makes_list(&browser, &shop, "Zum Geburtstag").await;
-    puts(&browser, "4").await;
+    let list = makes_list(browser, shop, "Zum Geburtstag").await;
+    puts(browser, "4").await;
     browser.says("#status", "Alle Änderungen gespeichert").await;
     let more =
         ["/", "/books/4", "/find", "/find?q=the", "/find?q=nowhere", "/cart", "/checkout", "/sign-in", "/sign-up"];
     let others = ["/orders", "/lists", "/lists?book=4", "/about", "/offline", "/nothing/here"];
     browser.errors().await;
-    // The markup and the colours are those of the English pages, but the longer words may not fit.
-    for path in more.into_iter().chain(others).chain([order.as_str(), &list]) {
+    more.into_iter().chain(others).map(str::to_owned).chain([order, list]).collect()
+}
+
+#[tokio::test]
+async fn no_page_in_german_breaks_a_rule_of_accessibility_at_full_bounds_with_chromium() {
+    let (shop, driver) = shop(Engine::Chromium).await;
+    let browser = driver.browser().await;
+    assert_pages_accessible(&browser, &shop, &german_pages(&browser, &shop).await).await;
+}
+
+/// The markup and the colours are those of the English pages, but the longer words may not fit.
+#[tokio::test]
+async fn every_page_in_german_fits_the_window_with_chromium() {
+    let (shop, driver) = shop(Engine::Chromium).await;
+    let browser = driver.browser().await;
+    for path in &german_pages(&browser, &shop).await {
         browser.opens(&format!("{}{path}", shop.url("frontend"))).await;
         browser.resize(1000, 900).await;
         browser.assert_fits(&format!("de-{}-1000", picture_name(path))).await;

@@ -21,6 +21,33 @@ macro_rules! in_each_browser {
     )* };
 }
 
+/// Makes the tests of journeys that work with and without the shop's scripts. The slow suite takes the named way: the one that
+/// other tests cover less. `./runme.sh test --full` takes the other way, and both in Firefox.
+macro_rules! in_each_way {
+    ($($test:ident: $way:ident,)*) => { $(
+        mod $test {
+            use crate::Way;
+            use tests::Engine;
+
+            #[tokio::test]
+            async fn with_chromium() {
+                super::$test(Engine::Chromium, Way::$way).await;
+            }
+
+            #[tokio::test]
+            async fn the_other_way_at_full_bounds_with_chromium() {
+                super::$test(Engine::Chromium, Way::$way.other()).await;
+            }
+
+            #[tokio::test]
+            async fn with_firefox() {
+                super::$test(Engine::Firefox, Way::WithScript).await;
+                super::$test(Engine::Firefox, Way::WithoutScript).await;
+            }
+        }
+    )* };
+}
+
 mod checkout;
 mod covers;
 mod desk_work;
@@ -77,18 +104,18 @@ impl Way {
         }
     }
 
+    fn other(self) -> Self {
+        match self {
+            Self::WithScript => Self::WithoutScript,
+            Self::WithoutScript => Self::WithScript,
+        }
+    }
+
     async fn browser(self, driver: &Driver) -> Browser<'_> {
         match self {
             Self::WithScript => driver.browser().await,
             Self::WithoutScript => driver.without_script().await,
         }
-    }
-}
-
-/// Runs a journey twice, each time in a new browser: with and without the shop's scripts.
-async fn both_ways(driver: &Driver, journey: impl AsyncFn(Browser<'_>, Way)) {
-    for way in [Way::WithScript, Way::WithoutScript] {
-        journey(way.browser(driver).await, way).await;
     }
 }
 

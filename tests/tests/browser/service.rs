@@ -231,6 +231,6 @@ async fn orders_are_handled_with_scripts_with_chromium() {
 }
 
 #[tokio::test]
-async fn orders_are_handled_without_scripts_with_chromium() {
+async fn orders_are_handled_without_scripts_at_full_bounds_with_chromium() {
     journey(Way::WithoutScript, is_swapped()).await;
 }

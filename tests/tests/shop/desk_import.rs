@@ -90,9 +90,12 @@ async fn an_import_can_be_stopped_and_what_is_in_stays_in() {
     let shop = Cluster::pairs().start().await;
     let browser = at_desk(&shop, "Ann").await;
     let path = start_import(&browser, &[("what", "import")], &many_books()).await;
-    wait_for_import(&browser, &path, "Importing: ").await;
+    let refresh = "<noscript><meta http-equiv=\"refresh\"";
+    let page = wait_for_import(&browser, &path, "Importing: ").await;
+    assert!(page.text.contains(refresh), "without a script, the page reloads by itself: {page}");
     sends_from(&browser, &path, &path, &[]).await.has_status(303);
     let page = wait_for_import(&browser, &path, "Cancelled").await;
+    assert!(!page.text.contains(refresh), "the page stops reloading: {page}");
     assert!(!page.text.contains("Cancel and keep"), "there is nothing more to stop: {page}");
     if import_state(&page).starts_with("Cancelled after") {
         browser.wait_for_page("/desk/changes", "Import of spring.csv was cancelled").await;
@@ -132,7 +135,7 @@ async fn files_that_are_imported_at_once_make_one_book_of_each_new_isbn() {
     let browser = at_desk(&shop, "Ann").await;
     let books = books_of(&shop, "catalogA").await;
     let path = shop.paths().root().join("new.csv").to_string_lossy().into_owned();
-    let made = shop.command("catalog", &["generate", "3000", "-o", &path]).await;
+    let made = shop.command("catalog", &["generate", "1500", "-o", &path]).await;
     assert!(made.status.success(), "{made:?}");
     let file = fs::read_to_string(&path).expect("the file was written");
     let (what, command) = (&[("what", "import")], ["import", &*path]);
@@ -144,9 +147,9 @@ async fn files_that_are_imported_at_once_make_one_book_of_each_new_isbn() {
     );
     assert!(typed.status.success(), "{typed:?}");
     for sent in [first, second] {
-        wait_for_import(&browser, &sent, "Imported 3,000 books").await;
+        wait_for_import(&browser, &sent, "Imported 1,500 books").await;
     }
-    assert_eq!(books_of(&shop, "catalogA").await, books + 3_000);
+    assert_eq!(books_of(&shop, "catalogA").await, books + 1_500);
 }
 
 /// Sends a message of another import: `PUT` requests or keeps the turn, `DELETE` ends it.

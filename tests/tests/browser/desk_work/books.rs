@@ -1,7 +1,7 @@
 //! Books, imports and the record of changes.
 
 use crate::pages::assert_pages_accessible;
-use crate::{Way, both_ways, goes_to_the_desk, shop};
+use crate::{Way, goes_to_the_desk, shop};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
@@ -9,7 +9,10 @@ use tests::Engine;
 
 in_each_browser! {
     a_bookseller_replaces_the_samples_by_a_spreadsheet,
-    ticked_books_are_archived_and_that_is_undone,
+}
+
+in_each_way! {
+    ticked_books_are_archived_and_that_is_undone: WithScript,
 }
 
 async fn a_bookseller_replaces_the_samples_by_a_spreadsheet(engine: Engine) {
@@ -42,24 +45,22 @@ async fn a_bookseller_replaces_the_samples_by_a_spreadsheet(engine: Engine) {
     }
 }
 
-async fn ticked_books_are_archived_and_that_is_undone(engine: Engine) {
+async fn ticked_books_are_archived_and_that_is_undone(engine: Engine, way: Way) {
     let (shop, driver) = shop(engine).await;
-    both_ways(&driver, async |browser, way| {
-        goes_to_the_desk(&browser, &shop).await;
-        for (boxes, books) in [(&["book-404", "book-402"][..], 2), (&["all"][..], 50)] {
-            browser.opens(&format!("{}/desk/books", shop.url("frontend"))).await;
-            for name in boxes {
-                browser.clicks(&format!("[name={name}]")).await;
-            }
-            if way == Way::WithScript {
-                browser.says(".bulk output", &format!("{books} selected")).await;
-            }
-            browser.clicks(".bulk [value=archive]").await;
-            browser.says(".notice p", &format!("{books} books were archived.")).await;
-            browser.says("main footer .faint", &format!("1–50 of {} books", 405 - books)).await;
-            browser.clicks(".notice button").await;
-            browser.says(".notice p", &format!("{books} books are listed again.")).await;
+    let browser = way.browser(&driver).await;
+    goes_to_the_desk(&browser, &shop).await;
+    for (boxes, books) in [(&["book-404", "book-402"][..], 2), (&["all"][..], 50)] {
+        browser.opens(&format!("{}/desk/books", shop.url("frontend"))).await;
+        for name in boxes {
+            browser.clicks(&format!("[name={name}]")).await;
         }
-    })
-    .await;
+        if way == Way::WithScript {
+            browser.says(".bulk output", &format!("{books} selected")).await;
+        }
+        browser.clicks(".bulk [value=archive]").await;
+        browser.says(".notice p", &format!("{books} books were archived.")).await;
+        browser.says("main footer .faint", &format!("1–50 of {} books", 405 - books)).await;
+        browser.clicks(".notice button").await;
+        browser.says(".notice p", &format!("{books} books are listed again.")).await;
+    }
 }

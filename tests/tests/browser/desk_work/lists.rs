@@ -1,6 +1,6 @@
 //! Staff find and pack orders by keyboard on a phone, and print their sheets.
 
-use crate::{Way, both_ways, goes_to_the_desk};
+use crate::{Way, goes_to_the_desk};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use futures::future::join_all;
@@ -9,6 +9,11 @@ use std::process::Command;
 use tests::service::Service;
 use tests::trade::{PlacedOrder, address};
 use tests::{Browser, Cluster, Driver, Engine, Key};
+
+in_each_way! {
+    an_order_is_found_by_part_of_a_name_and_handed_over_with_its_payment: WithoutScript,
+    ten_orders_are_packed_at_once: WithScript,
+}
 
 async fn start() -> Service {
     let stock = "id,isbn,title,authors,topic,price,units,shelf\n\
@@ -28,67 +33,60 @@ async fn follow(browser: &Browser<'_>, selector: &str) {
     browser.sends(Key::Enter).await;
 }
 
-#[tokio::test]
-async fn an_order_is_found_by_part_of_a_name_and_handed_over_with_its_payment_with_chromium() {
-    let (service, driver) = (start().await, Driver::new(Engine::Chromium));
+async fn an_order_is_found_by_part_of_a_name_and_handed_over_with_its_payment(engine: Engine, way: Way) {
+    let (service, driver) = (start().await, Driver::new(engine));
     PlacedOrder::place(&service, &[(2, 1)], None).await;
-    both_ways(&driver, async |browser, way| {
-        let (name, part) =
-            if way == Way::WithScript { ("Paula Placeholder", "placeh") } else { ("Jörg Müller", "müll") };
-        let order =
-            PlacedOrder::place_for(&service, &[(1, 1)], Some(json!({"name": name, "email": "a@example.org"}))).await;
-        order.advance(&service, "packed").await;
-        service.shows(&format!("/desk/orders?q={part}"), name).await;
+    let browser = way.browser(&driver).await;
+    let (name, part) = ("Jörg Müller", "müll");
+    let order =
+        PlacedOrder::place_for(&service, &[(1, 1)], Some(json!({"name": name, "email": "a@example.org"}))).await;
+    order.advance(&service, "packed").await;
+    service.shows(&format!("/desk/orders?q={part}"), name).await;
 
-        sign_in_on_a_phone(&browser, &service).await;
-        browser.walks_to("#desk-search").await;
-        browser.writes(part).await;
-        browser.sends(Key::Enter).await;
-        browser.shows(".order-customer > span", &[name]).await;
-        browser.shows("tbody .badge", &["Pay on collection", "Ready to collect"]).await;
-        browser.assert_usable("desk-lists-search").await;
-        follow(&browser, ".order-number a").await;
-        browser.walks_to("main [name=method]:checked").await;
-        follow(&browser, "main .primary").await;
-        browser.shows("h1 ~ .badge", &["Paid", "Collected"]).await;
-        service.shows(&format!("/api/v1{}", order.link), "\"paid_cents\":2400,\"due_cents\":0,").await;
-    })
-    .await;
+    sign_in_on_a_phone(&browser, &service).await;
+    browser.walks_to("#desk-search").await;
+    browser.writes(part).await;
+    browser.sends(Key::Enter).await;
+    browser.shows(".order-customer > span", &[name]).await;
+    browser.shows("tbody .badge", &["Pay on collection", "Ready to collect"]).await;
+    browser.assert_usable("desk-lists-search").await;
+    follow(&browser, ".order-number a").await;
+    browser.walks_to("main [name=method]:checked").await;
+    follow(&browser, "main .primary").await;
+    browser.shows("h1 ~ .badge", &["Paid", "Collected"]).await;
+    service.shows(&format!("/api/v1{}", order.link), "\"paid_cents\":2400,\"due_cents\":0,").await;
 }
 
-#[tokio::test]
-async fn ten_orders_are_packed_at_once_with_chromium() {
-    let (service, driver) = (start().await, Driver::new(Engine::Chromium));
-    both_ways(&driver, async |browser, way| {
-        join_all((0..10).map(|_| PlacedOrder::place(&service, &[(1, 2), (2, 1)], None))).await;
-        service.shows("/desk/orders?tab=to-pack", ">10 orders<").await;
+async fn ten_orders_are_packed_at_once(engine: Engine, way: Way) {
+    let (service, driver) = (start().await, Driver::new(engine));
+    let browser = way.browser(&driver).await;
+    join_all((0..10).map(|_| PlacedOrder::place(&service, &[(1, 2), (2, 1)], None))).await;
+    service.shows("/desk/orders?tab=to-pack", ">10 orders<").await;
 
-        sign_in_on_a_phone(&browser, &service).await;
-        follow(&browser, ".side [href='/desk/orders']").await;
-        follow(&browser, ".tabs [href$=to-pack]").await;
-        // Enter in a checkbox packs nothing.
-        browser.walks_to("[name=order]").await;
-        browser.presses(Key::Space).await;
-        browser.presses(Key::Enter).await;
-        if way == Way::WithScript {
-            browser.says("output", "1 selected").await;
-            browser.wait_for_focus("[value=pack]").await;
-        }
-        browser.walks_to("[name=all]").await;
-        browser.presses(Key::Space).await;
-        if way == Way::WithScript {
-            browser.says("output", "10 selected").await;
-        }
-        browser.assert_usable("desk-lists-selection").await;
-        follow(&browser, "[value=pack]").await;
-        browser.says("#outcome strong", "10 orders were marked as packed.").await;
-        browser.says(".empty strong", "Nothing to pack").await;
-        browser.assert_usable("desk-lists-outcome").await;
-        follow(&browser, "#outcome [href*=slips]").await;
-        assert_eq!(browser.texts(".packing-slip").await.len(), 10);
-        browser.assert_fits("desk-lists-slips").await;
-    })
-    .await;
+    sign_in_on_a_phone(&browser, &service).await;
+    follow(&browser, ".side [href='/desk/orders']").await;
+    follow(&browser, ".tabs [href$=to-pack]").await;
+    // Enter in a checkbox packs nothing.
+    browser.walks_to("[name=order]").await;
+    browser.presses(Key::Space).await;
+    browser.presses(Key::Enter).await;
+    if way == Way::WithScript {
+        browser.says("output", "1 selected").await;
+        browser.wait_for_focus("[value=pack]").await;
+    }
+    browser.walks_to("[name=all]").await;
+    browser.presses(Key::Space).await;
+    if way == Way::WithScript {
+        browser.says("output", "10 selected").await;
+    }
+    browser.assert_usable("desk-lists-selection").await;
+    follow(&browser, "[value=pack]").await;
+    browser.says("#outcome strong", "10 orders were marked as packed.").await;
+    browser.says(".empty strong", "Nothing to pack").await;
+    browser.assert_usable("desk-lists-outcome").await;
+    follow(&browser, "#outcome [href*=slips]").await;
+    assert_eq!(browser.texts(".packing-slip").await.len(), 10);
+    browser.assert_fits("desk-lists-slips").await;
 }
 
 /// Prints the open page, and returns the width and height in millimetres and the words of each sheet of paper.
