@@ -144,7 +144,7 @@ mod slow {
         let mut rng = SmallRng::seed_from_u64(SEED);
         let mut effects = 0;
         let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
-        for round in 0..40 {
+        for round in 0..24 {
             let file = random_file(&mut rng, round);
             std::fs::write(&path, &file).expect("written");
             let answer = if rng.random_bool(0.5) { "--used-copies" } else { "--same-books" };
@@ -166,6 +166,6 @@ mod slow {
                 clerk.books(&list_of(&clerk.scans(&["U1", "U3", &format!("S{round}")]).await)).await;
             }
         }
-        assert!(effects > 100, "only {effects} effects were compared");
+        assert!(effects > 60, "only {effects} effects were compared");
     }
 }

@@ -223,7 +223,7 @@ async fn faults_of_bucket_and_senders_lose_no_order_with_minio() {
 }
 
 #[tokio::test]
-async fn faults_of_bucket_and_senders_lose_no_order_with_minio_with_postgres() {
+async fn faults_of_bucket_and_senders_lose_no_order_at_full_bounds_with_minio_with_postgres() {
     survives_faults(Cluster::builder().in_postgres(), &["--store", "files"]).await;
 }
 

@@ -193,7 +193,7 @@ fn chance() -> SmallRng {
 
 #[tokio::test]
 async fn frontend_killed_during_checkout_leaves_one_order() {
-    const ROUNDS: usize = 12;
+    const ROUNDS: u64 = 12;
     let shop = shop(2, &[(1, 400), (2, 400), (3, 400)]).await;
     let before = all_orders(&shop).await;
     let mut chance = chance();
@@ -208,8 +208,8 @@ async fn frontend_killed_during_checkout_leaves_one_order() {
             put(&mut put_in, &Units::from([more]));
         }
         let (key, orders_before) = (format!("k-{round}"), ids(&all_orders(&shop).await).len());
-        // About the duration of a checkout with unoptimised programs.
-        let after = Duration::from_micros(chance.random_range(0..90_000));
+        // The rounds spread evenly over 90 ms, about the duration of a checkout with unoptimised programs.
+        let after = Duration::from_micros(round * 7_500 + chance.random_range(0..7_500));
         let killing = async {
             // The moment of the kill is what this test varies.
             tokio::time::sleep(after).await;

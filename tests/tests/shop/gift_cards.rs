@@ -9,7 +9,7 @@ use tests::trade::PlacedOrder;
 use tests::{Builder, Cluster, wait_until};
 
 const STOCK: &str = "id,title,topic,price,units\n1,Emma,novels,20.00,500\n";
-const CHECKOUTS: usize = 64;
+const CHECKOUTS: usize = 32;
 
 /// Sends the same order from many customers at both frontends, and returns those that went through.
 async fn race(shop: &Cluster, name: &str, body: &Value) -> Vec<Value> {

@@ -47,7 +47,7 @@ async fn orders_older_than_a_minute_survive_with_minio_with_postgres() {
     let trade = async {
         loop {
             // This spreads the orders over the intervals of the copy. It waits for nothing.
-            tokio::time::sleep(Duration::from_secs(2)).await;
+            tokio::time::sleep(Duration::from_secs(6)).await;
             sell().await;
         }
     };
