@@ -10,10 +10,10 @@ use std::time::Duration;
 const TIMEOUT: Duration = Duration::from_secs(3);
 
 impl Alarms {
-    /// Confirms the jump that a page has shown. A replica that is down meanwhile may raise the alarm again.
+    /// Confirms the jump that a page has shown. A replica that misses the confirmation may raise the alarm again.
     ///
     /// # Errors
-    /// 503 if a replica does not answer. A retry is safe.
+    /// 503 if a replica that has raised the alarm does not answer. A retry is safe.
     pub async fn confirm_clock(&self, jump: ClockJump, by: &OperatorName) -> Result<(), Problem> {
         // A replica may not have been probed since the jump, so all that run are told.
         let others = self.others().filter(|seen| !matches!(seen.state, serve::State::Down(_)));
