@@ -8,11 +8,11 @@ die() { say "$*"; exit 1; }
 has() { command -v "$1" >/dev/null; }
 can_install() { [ "$(id -u)" = 0 ] && has apt-get; }
 
-# install_packages PACKAGES: installs them on Debian or Ubuntu.
+# install_packages PACKAGES [OPTION]: installs them on Debian or Ubuntu, with this option of apt-get.
 install_packages() {
     say "Installing $1."
     # shellcheck disable=SC2086 # several packages
-    { apt-get install -y $1 || { apt-get update && apt-get install -y $1; }; } >/dev/null 2>&1
+    { apt-get install -y ${2:-} $1 || { apt-get update && apt-get install -y ${2:-} $1; }; } >/dev/null 2>&1
 }
 
 # install_from_conda PACKAGE DIRECTORY: installs a program that Debian lacks, in DIRECTORY/bin. It needs micromamba.

@@ -124,12 +124,12 @@ report() {
     [ "$2" = 0 ] || result=FAILED
     case $1 in
         everyday) suite='the everyday suite' rest='For the rest (browsers, servers, model checks, faults), run ./runme.sh test --slow' ;;
-        quick) suite='the tests in process' rest='For real shops, run ./runme.sh test; for all tests, ./runme.sh test --all' ;;
+        quick) suite='the tests in process' rest='For real shops, run ./runme.sh test; for both suites, ./runme.sh test --all' ;;
         slow) suite='the slow suite' rest="For the everyday suite, run ./runme.sh test. $release" ;;
         all) suite='the everyday suite and the slow suite' rest=$release ;;
         full) suite='the tests before a release' rest='For the rest, run ./runme.sh test --all' ;;
         selection)
-            suite='the selected tests' rest='For all tests, run ./runme.sh test --all'
+            suite='the selected tests' rest='For both suites, run ./runme.sh test --all'
             [ "$TEST_PROFILE" != dev ] || rest="To select model checks and fault tests too, add --slow. $rest"
             ;;
     esac

@@ -54,7 +54,8 @@ install_server() (
         trap 'rm -f /usr/sbin/policy-rc.d' EXIT
         printf '#!/bin/sh\nexit 101\n' >"$policy" && chmod 755 "$policy" || return 1
     fi
-    install_packages "$1" || return 1
+    # A recommended package may bring another service.
+    install_packages "$1" --no-install-recommends || return 1
     [ "$is_new" = 0 ] || { systemctl disable "$server" || update-rc.d "$server" disable; } >/dev/null 2>&1 || true
 )
 
@@ -70,7 +71,7 @@ provide() {
 
 # install_python_package DIRECTORY PACKAGE: installs it in a virtual environment of its own, or leaves nothing.
 install_python_package() {
-    { python3 -m venv --clear "$1" && "$1/bin/pip" install -q "$2"; } >/dev/null 2>&1 && return 0
+    { python3 -m venv --clear "$1" && "$1/bin/pip" install -q --no-compile "$2"; } >/dev/null 2>&1 && return 0
     rm -rf -- "$1"
     return 1
 }
