@@ -92,20 +92,46 @@ impl Browser<'_> {
 
     /// Runs `does`, which must load another page, and waits until that page has loaded.
     async fn wait_for_next_page(&self, does: impl AsyncFnOnce()) {
-        let asks = json!({"script": "return [performance.timeOrigin, document.readyState]", "args": []});
-        let before = self.post("/execute/sync", asks.clone()).await;
+        let page = self.runs_sync("return performance.timeOrigin", &[]).await;
         does().await;
+        self.wait_for_page_after(&page).await;
+    }
+
+    /// Waits until another page has loaded than the one with this `performance.timeOrigin`.
+    async fn wait_for_page_after(&self, page: &Value) {
         wait_until(SHOWN_WITHIN, "the next page has loaded", async || {
-            let now = self.session.tried("POST", "/execute/sync", Some(&asks)).await?;
-            if now[0] != before[0] && now[1] == "complete" { Ok(()) } else { Err(self.address().await) }
+            let now = self.try_sync("return [performance.timeOrigin, document.readyState]", &[]).await?;
+            if now[0] != *page && now[1] == "complete" { Ok(()) } else { Err(self.address().await) }
         })
         .await;
     }
 
     /// Runs a synchronous script in the page, with `arguments`, and returns its result. This also works if JavaScript is
     /// disabled for pages.
+    ///
+    /// # Panics
+    /// If the script throws.
     pub async fn runs_sync(&self, script: &str, arguments: &[Value]) -> Value {
-        self.post("/execute/sync", json!({"script": script, "args": arguments})).await
+        self.try_sync(script, arguments).await.unwrap_or_else(|error| panic!("{error} in {script}"))
+    }
+
+    /// Like [`Browser::runs_sync`], but returns an error if the script throws or the page is just being replaced.
+    async fn try_sync(&self, script: &str, arguments: &[Value]) -> Result<Value, String> {
+        if self.driver.engine() != Engine::Chromium {
+            return self
+                .session
+                .tried("POST", "/execute/sync", Some(&json!({"script": script, "args": arguments})))
+                .await;
+        }
+        // With `WebDriver`'s command, the page would have to compile chromedriver's own script each time.
+        let expression = format!("(function () {{ {script}\n}})(...{})", json!(arguments));
+        let parameters = json!({"expression": expression, "returnByValue": true, "userGesture": true});
+        let request = json!({"cmd": "Runtime.evaluate", "params": parameters});
+        let mut answer = self.session.tried("POST", "/goog/cdp/execute", Some(&request)).await?;
+        match answer.get("exceptionDetails") {
+            Some(error) => Err(error.to_string()),
+            None => Ok(answer["result"]["value"].take()),
+        }
     }
 
     /// Waits until the page's script is ready.
@@ -123,8 +149,7 @@ impl Browser<'_> {
     /// Like [`Browser::texts`], but returns an error if the page is just being replaced.
     async fn try_texts(&self, selector: &str) -> Result<Vec<String>, String> {
         let asks = "return Array.from(document.querySelectorAll(arguments[0]), (one) => one.textContent)";
-        let found =
-            self.session.tried("POST", "/execute/sync", Some(&json!({"script": asks, "args": [selector]}))).await?;
+        let found = self.try_sync(asks, &[json!(selector)]).await?;
         let found = found.as_array().ok_or("no list")?.iter();
         let texts =
             found.map(|text| text.as_str().unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" "));

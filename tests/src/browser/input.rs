@@ -11,43 +11,41 @@ use std::path::Path;
 /// The key of an element's id in the protocol.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
-/// Scrolls to an element, and returns its centre. Returns null if it is missing, or a click there would hit something else.
-const FIND_CENTRE: &str = "
+/// The beginning of the next two scripts. They return null if the element is not there yet, and false if they can't use it.
+const FIND_ELEMENT: &str = "
     const element = document.querySelector(arguments[0]);
-    const centre = () => {
-        const [box] = element.getClientRects();
-        const [x, y] = box ? [box.x + box.width / 2, box.y + box.height / 2] : [-1, -1];
-        return element.contains(document.elementFromPoint(x, y)) ? { x, y } : null;
-    };
-    if (element && !centre()) element.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' });
-    return element && centre();";
+    if (!element) return null;";
 
-/// Gives a text field the focus, and selects its text. Returns whether that has worked.
+const CLICK: &str = include_str!("click.js");
+
+/// Gives a text field the focus, and selects its text.
 const SELECT_TEXT: &str = "
-    const field = document.querySelector(arguments[0]);
-    if (!['text', 'textarea', 'email', 'password', 'search', 'tel'].includes(field?.type)) return false;
-    field.focus();
-    field.select();
-    return document.activeElement === field;";
+    if (!['text', 'textarea', 'email', 'password', 'search', 'tel'].includes(element.type)) return false;
+    element.focus();
+    element.select();
+    return document.activeElement === element;";
 
 /// The characters that stand for keys such as Enter in a text for `WebDriver`.
 const SPECIAL_KEYS: std::ops::RangeInclusive<char> = '\u{e000}'..='\u{e05d}';
 
 impl Browser<'_> {
-    /// Clicks an element.
+    /// Clicks an element. If that follows a link or sends a form, Chromium also waits for the next page.
     pub async fn clicks(&self, selector: &str) {
-        let Some(centre) = self.prepare_direct_input(FIND_CENTRE, selector).await else {
-            return self.send_to(selector, "click", &json!({})).await;
-        };
-        for kind in ["mousePressed", "mouseReleased"] {
-            let event = json!({"type": kind, "x": centre["x"], "y": centre["y"], "button": "left", "clickCount": 1});
-            self.cdp("Input.dispatchMouseEvent", event).await;
+        match self.try_in_chromium(CLICK, selector).await {
+            Some(click) if click["leaves"] == true => self.wait_for_page_after(&click["page"]).await,
+            Some(_) => {}
+            None => self.send_to(selector, "click", &json!({})).await,
         }
+    }
+
+    /// Clicks a link to a file, which leaves the page as it is.
+    pub async fn downloads(&self, selector: &str) {
+        self.send_to(selector, "click", &json!({})).await;
     }
 
     /// Replaces the text of a field. Chromium gets it in one piece, as from the clipboard; [`Self::writes`] presses each key.
     pub async fn types(&self, selector: &str, text: &str) {
-        if self.prepare_direct_input(SELECT_TEXT, selector).await.is_some() {
+        if self.try_in_chromium(SELECT_TEXT, selector).await.is_some() {
             let (letters, keys) = text.split_at(text.find(|key| SPECIAL_KEYS.contains(&key)).unwrap_or(text.len()));
             self.cdp("Input.insertText", json!({"text": letters})).await;
             if !keys.is_empty() {
@@ -66,14 +64,18 @@ impl Browser<'_> {
         self.send_to(selector, "value", &json!({"text": file.to_string_lossy()})).await;
     }
 
-    /// Runs one of the scripts above in Chromium, and returns its result if it has succeeded.
-    async fn prepare_direct_input(&self, script: &str, selector: &str) -> Option<Value> {
+    /// Runs one of the scripts above in Chromium, as soon as the element is there. Returns its result if it has succeeded.
+    async fn try_in_chromium(&self, script: &str, selector: &str) -> Option<Value> {
         if self.driver.engine() != Engine::Chromium {
             return None;
         }
-        let request = json!({"script": script, "args": [selector]});
-        let result = self.session.tried("POST", "/execute/sync", Some(&request)).await.ok()?;
-        (!matches!(result, Value::Null | Value::Bool(false))).then_some(result)
+        let script = format!("{FIND_ELEMENT}\n{script}");
+        let result = wait_until(SHOWN_WITHIN, &format!("{selector} is there"), async || {
+            let result = self.try_sync(&script, &[json!(selector)]).await?;
+            if result.is_null() { Err(self.address().await) } else { Ok(result) }
+        })
+        .await;
+        (result != false).then_some(result)
     }
 
     /// Sends a command to the first matching element. Repeats it until it succeeds, because the page may be about to change.

@@ -172,7 +172,7 @@ impl Journey<'_> {
             .cdp("Browser.setDownloadBehavior", json!({"behavior": "allow", "downloadPath": downloads.path()}))
             .await;
         self.opens("/account").await;
-        self.browser.clicks("a[href='/account/export']").await;
+        self.browser.downloads("a[href='/account/export']").await;
         wait_until(TASK_TIMEOUT, "the export", async || {
             let file = std::fs::read_to_string(downloads.path().join("account.json")).unwrap_or_default();
             if file.contains("Ada Lovelace") { Ok(()) } else { Err(file) }
