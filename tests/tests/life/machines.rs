@@ -197,6 +197,7 @@ fn three_machines_sell_while_one_is_lost_with_namespaces_with_ssh() {
     let mut machines = four_machines();
     let folder = TempDir::with_prefix("bookend-machines-").expect("a folder");
     machines.open_ssh(1..=3, folder.path());
+    fs::write(folder.path().join("bin/real-copies"), "").expect("written");
     let shop = Shop::new(machines, &THREE, folder);
     let stock = shop.folder.path().join("stock.csv");
     fs::write(&stock, seed::books((1..=4).map(|item| (item, 100_000)))).expect("written");

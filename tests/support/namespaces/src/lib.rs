@@ -88,7 +88,7 @@ impl Machines {
     }
 
     /// Starts an SSH server on these machines, each with a home of its own in `folder`. The key for them is `folder/key`, and
-    /// `folder/bin` has an `ssh` that keeps what it learns in `folder`.
+    /// `folder/bin` has an `ssh` that keeps what it learns in `folder`; see `ssh.sh`.
     ///
     /// `folder/bin` also has stand-ins for `crontab`, `systemctl` and `loginctl`, which come first on the path of each login, so
     /// that nothing reaches the real ones. `stand-in.sh` describes them. Each login first runs `login.sh` of its home.
@@ -109,15 +109,12 @@ impl Machines {
             fs::write(&file, text).expect("written");
             fs::set_permissions(file, Permissions::from_mode(mode)).expect("changed");
         };
-        let ssh = "#!/bin/sh\nPATH=${PATH#*:} exec ssh -F \"${0%/*}/config\" \"$@\"\n";
-        write("bin/ssh", ssh, 0o755);
+        write("bin/ssh", include_str!("ssh.sh"), 0o755);
         write("bin/config", &format!("UserKnownHostsFile {}\n", path("known")), 0o644);
         for program in ["crontab", "systemctl", "loginctl"] {
             write(&format!("bin/{program}"), include_str!("stand-in.sh"), 0o755);
         }
-        let login =
-            "#!/bin/sh\nPATH=${0%/*}:$PATH\n[ ! -f ~/login.sh ] || . ~/login.sh\neval \"$SSH_ORIGINAL_COMMAND\"\n";
-        write("bin/log-in", login, 0o755);
+        write("bin/log-in", include_str!("log-in.sh"), 0o755);
         let key = fs::read_to_string(folder.join("key.pub")).expect("a key");
         let key = format!("command=\"{}\" {key}", path("bin/log-in"));
         for number in numbers {
