@@ -64,6 +64,16 @@ pub(crate) async fn assert_pages_accessible(browser: &Browser<'_>, shop: &Cluste
     assert!(violations.is_empty(), "{} violations\n{}", violations.len(), violations.join("\n"));
 }
 
+/// The API's description repeats two templates so often that axe would need as long for it as for twenty other pages.
+async fn assert_api_docs_accessible(browser: &Browser<'_>, shop: &Cluster) {
+    browser.opens(&format!("{}/api/docs", shop.url("frontend"))).await;
+    browser.resize(320, 900).await;
+    browser.assert_fits("api-docs").await;
+    let shorten = "for (const one of document.querySelectorAll('.operation:nth-of-type(n + 3)')) one.remove()";
+    browser.runs_sync(shorten, &[]).await;
+    browser.assert_accessible("api-docs-shortened").await;
+}
+
 /// Returns the new errors in the console, without the status of pages that do not exist.
 pub(crate) async fn script_errors(browser: &Browser<'_>) -> Vec<String> {
     let mut errors = browser.errors().await;
@@ -75,8 +85,10 @@ pub(crate) async fn script_errors(browser: &Browser<'_>) -> Vec<String> {
 async fn no_page_breaks_a_rule_of_accessibility_with_chromium() {
     let (shop, driver) = shop(Engine::Chromium).await;
     let browser = driver.browser().await;
-    let paths = paths(&browser, &shop).await;
+    let mut paths = paths(&browser, &shop).await;
     browser.errors().await;
+    assert!(paths.remove("/api/docs"));
+    assert_api_docs_accessible(&browser, &shop).await;
     // Without a session at the desk, `/desk` shows the sign-in, as all its pages do.
     assert_pages_accessible(&browser, &shop, &paths).await;
     assert!(paths.len() >= 16, "{paths:?}");

@@ -456,7 +456,7 @@ mod slow {
 
     #[tokio::test]
     #[ignore = "slow"]
-    async fn data_of_format_6_is_backed_up_whole() {
+    async fn data_of_format_6_is_backed_up_whole_at_full_bounds() {
         format_6(Route::Backup).await;
     }
 
@@ -468,13 +468,13 @@ mod slow {
 
     #[tokio::test]
     #[ignore = "slow"]
-    async fn backup_file_of_data_format_4_is_restored_whole() {
+    async fn backup_file_of_data_format_4_is_restored_whole_at_full_bounds() {
         format_4(Route::BackupFile).await;
     }
 
     #[tokio::test]
     #[ignore = "slow"]
-    async fn backup_file_of_data_format_5_is_restored_whole() {
+    async fn backup_file_of_data_format_5_is_restored_whole_at_full_bounds() {
         format_5(Route::BackupFile).await;
     }
 

@@ -178,8 +178,8 @@ impl Week<'_> {
     }
 }
 
-#[tokio::test]
-async fn after_a_week_and_a_restore_the_stock_is_exact() {
+/// Plays a week with this many events each day, and a restore. Returns how often each answer was given.
+async fn assert_exact_after_a_week(events: u64) -> BTreeMap<&'static str, u32> {
     let clock = ShiftedClock::new(0).expect("a clock");
     let shelves: BTreeMap<usize, u64> = (1..BOOKS).map(|book| (book, 3)).chain([(BOOKS, SIGNED_COPIES)]).collect();
     let mut stock = String::from("id,isbn,title,topic,price,units\n");
@@ -197,7 +197,7 @@ async fn after_a_week_and_a_restore_the_stock_is_exact() {
     let first_ms = Zone::UTC.end_ms(Zone::UTC.day(real_ms()));
     for day in 0..7 {
         let midnight_ms = first_ms + day * 24 * 60 * MINUTE_MS;
-        for step in 0..18 {
+        for step in 0..events {
             week.set_clock(midnight_ms + (9 * 60 + step * 30) * MINUTE_MS);
             week.act().await;
         }
@@ -214,7 +214,6 @@ async fn after_a_week_and_a_restore_the_stock_is_exact() {
             week.assert_exact().await;
         }
     }
-    assert!(week.answers.len() >= 6, "seed {SEED} leaves out a kind of question: {:?}", week.answers);
 
     // The restore loses the last import, which the command repeats with the whole week.
     let backup = back_up(shop).await;
@@ -229,4 +228,17 @@ async fn after_a_week_and_a_restore_the_stock_is_exact() {
     let output = succeeds(shop, &["till-sales", &file]).await;
     assert!(output.starts_with("New sales: 1\nOther goods: 1\nAlready imported:"), "{output}");
     week.assert_exact().await;
+    week.answers
+}
+
+#[tokio::test]
+async fn after_a_week_and_a_restore_the_stock_is_exact() {
+    let answers = Box::pin(assert_exact_after_a_week(6)).await;
+    assert!(answers.len() >= 3, "seed {SEED} leads to few kinds of questions: {answers:?}");
+}
+
+#[tokio::test]
+async fn after_a_week_and_a_restore_the_stock_is_exact_at_full_bounds() {
+    let answers = Box::pin(assert_exact_after_a_week(18)).await;
+    assert!(answers.len() >= 6, "seed {SEED} leaves out a kind of question: {answers:?}");
 }

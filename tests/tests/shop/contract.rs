@@ -21,12 +21,13 @@ async fn assert_api_keeps_its_contract(phases: &str) {
     assert!(output.status.success(), "{}", output_text(&output));
 }
 
-/// Sends each operation the examples of the document, and the boundaries of its values.
+/// Sends each operation the examples of the document.
 #[tokio::test]
 async fn api_keeps_its_contract_with_schemathesis() {
-    assert_api_keeps_its_contract("examples,coverage").await;
+    assert_api_keeps_its_contract("examples").await;
 }
 
+/// Also sends the boundaries of each value, random values, and sequences of requests.
 #[tokio::test]
 async fn api_keeps_its_contract_at_full_bounds_with_schemathesis() {
     assert_api_keeps_its_contract("examples,coverage,fuzzing,stateful").await;

@@ -61,7 +61,7 @@ async fn simultaneous_checkouts_spend_a_card_and_a_code_once() {
 }
 
 #[tokio::test]
-async fn simultaneous_checkouts_spend_a_card_and_a_code_once_with_postgres() {
+async fn simultaneous_checkouts_spend_a_card_and_a_code_once_at_full_bounds_with_postgres() {
     nothing_is_spent_twice(Cluster::replicated().frontends(2).in_postgres()).await;
 }
 

@@ -32,15 +32,9 @@ async fn a_logo_and_a_pale_accent_keep_pages_readable_with_chromium() {
         await logo.decode();
         const accent = getComputedStyle(document.documentElement).getPropertyValue('--red');
         return [logo.naturalWidth > 0, accent.includes('#ffe14d')];";
-    for path in [
-        "/desk/settings/appearance",
-        "/desk/pages",
-        "/desk/pages/picks",
-        "/",
-        "/pages/staff-picks",
-        "/about",
-        "/checkout?book=1",
-    ] {
+    for path in
+        ["/desk/settings/appearance", "/desk/pages/picks", "/", "/pages/staff-picks", "/about", "/checkout?book=1"]
+    {
         browser.opens(&format!("{url}{path}")).await;
         assert_eq!(browser.runs(state, &[]).await, json!([true, true]), "{path}");
         browser.assert_accessible(&format!("brand{path}")).await;

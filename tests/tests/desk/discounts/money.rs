@@ -23,7 +23,7 @@ use tests::{ApiClient, hidden, wait_until};
 use uuid::Uuid;
 
 const SEED: u64 = 98;
-const PURCHASES: u32 = 20;
+const MAX_PURCHASES: u32 = 20;
 /// The articles up to this id are in stock. Each purchase can also wait for a book of its own.
 const IN_STOCK: u32 = 8;
 const CODES: [&str; 5] = ["", "PERCENT", "AMOUNT", "GIFTS", "POST"];
@@ -68,7 +68,7 @@ fn sum(rows: &Value, name: &str) -> i64 {
 
 async fn start(tax_mode: &str, rng: &mut SmallRng) -> PayingShop {
     let mut stock = String::from("id,title,topic,tax_class,price,units,supply\n");
-    for id in 1..=IN_STOCK + PURCHASES {
+    for id in 1..=IN_STOCK + MAX_PURCHASES {
         let kind = if id <= IN_STOCK && id % 2 == 0 { "gifts,standard" } else { "novels," };
         let supply = if id <= IN_STOCK { "900," } else { "0,Example Wholesale" };
         let price = format!("{}.{:02}", rng.random_range(12..30), rng.random_range(0..100));
@@ -281,13 +281,13 @@ async fn total(service: &Service, file: &str, column: &str) -> i64 {
     rows.map(|row| format!("{:0>1}", row[column].replace('.', "")).parse::<i64>().expect("a number")).sum()
 }
 
-async fn assert_money_agrees(tax_mode: &str, seed: u64) {
+async fn assert_money_agrees(tax_mode: &str, seed: u64, purchases: u32) {
     let mut rng = SmallRng::seed_from_u64(seed);
     let shop = start(tax_mode, &mut rng).await;
     let service = &shop.service;
     let till = ApiClient::new(service, "Till", "seller").await;
     let story = |nth| Story { shop: &shop, till: &till, rng: SmallRng::from_rng(&mut rng), nth }.play();
-    let parts: Vec<Part> = stream::iter(0..PURCHASES).map(story).buffer_unordered(10).concat().await;
+    let parts: Vec<Part> = stream::iter(0..purchases).map(story).buffer_unordered(10).concat().await;
 
     let (mut copies, mut discount_cents) = (0, 0);
     for part in parts.iter().filter(|part| !part.is_online) {
@@ -316,11 +316,18 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64) {
 #[tokio::test]
 #[ignore = "slow"]
 async fn all_amounts_agree_when_prices_include_tax() {
-    Box::pin(assert_money_agrees("included", SEED)).await;
+    Box::pin(assert_money_agrees("included", SEED, 10)).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn all_amounts_agree_when_tax_is_added() {
-    Box::pin(assert_money_agrees("added", SEED + 1)).await;
+    Box::pin(assert_money_agrees("added", SEED + 1, 10)).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn all_amounts_agree_at_full_bounds() {
+    Box::pin(assert_money_agrees("included", SEED, MAX_PURCHASES)).await;
+    Box::pin(assert_money_agrees("added", SEED + 1, MAX_PURCHASES)).await;
 }

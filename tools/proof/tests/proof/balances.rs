@@ -74,7 +74,7 @@ fn an_order_finds_its_draw_after_a_lost_disk() {
 }
 
 #[test]
-fn a_partly_refunded_order_finds_its_draw_after_a_lost_disk() {
+fn a_partly_refunded_order_finds_its_draw_after_a_lost_disk_at_full_bounds() {
     assert_holds(Story::LostRefund);
 }
 
