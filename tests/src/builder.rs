@@ -19,7 +19,7 @@ pub(crate) struct Database {
     _ports: Ports,
 }
 
-/// The configuration of a shop. Default: one replica of each tier, each a process, and the sample books.
+/// The configuration of a shop. Default: one replica of each tier, each a process, and [`seed::few_samples`].
 #[derive(Clone, Debug)]
 pub struct Builder {
     catalogs: u8,
@@ -32,7 +32,7 @@ pub struct Builder {
     env_cfg: String,
     only_files: bool,
     has_own_postgres: bool,
-    stock: Option<String>,
+    stock: String,
     archive: Option<PathBuf>,
     variables: Vec<(String, String)>,
     tiers: Option<Tiers>,
@@ -51,7 +51,7 @@ impl Builder {
             env_cfg: String::new(),
             only_files: false,
             has_own_postgres: false,
-            stock: None,
+            stock: seed::few_samples(),
             archive: None,
             variables: Vec::new(),
             tiers: None,
@@ -110,7 +110,13 @@ impl Builder {
     /// Uses this CSV text as opening stock; see [`seed`].
     #[must_use]
     pub fn stock(self, csv: impl Into<String>) -> Self {
-        Self { stock: Some(csv.into()), ..self }
+        Self { stock: csv.into(), ..self }
+    }
+
+    /// Uses all sample books as opening stock, as a new shop does.
+    #[must_use]
+    pub fn all_samples(self) -> Self {
+        self.stock(seed::SAMPLES)
     }
 
     /// Uses the data directory `data` from this `tar.gz` file, for [`Self::bare`].
@@ -237,9 +243,8 @@ impl Builder {
     }
 
     fn seed(&self, files: &TemporaryShop) -> PathBuf {
-        let Some(stock) = &self.stock else { return seed::opening_stock() };
         let path = files.folder().join("stock.csv");
-        fs::write(&path, stock).expect("the opening stock can be written");
+        fs::write(&path, &self.stock).expect("the opening stock can be written");
         path
     }
 }

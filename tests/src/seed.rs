@@ -1,16 +1,25 @@
 //! Opening stock as CSV files for `catalog init` and `catalog import`.
 
-use crate::repository;
 use std::collections::BTreeMap;
-use std::fs;
-use std::path::PathBuf;
 
 /// The columns in order.
 pub const HEADER: &str = "id,title,authors,year,language,topic,price,units";
 
-/// Returns the path of the default opening stock.
-pub fn opening_stock() -> PathBuf {
-    repository().join("catalog/seed/books.csv")
+/// The opening stock of a new shop.
+pub const SAMPLES: &str = include_str!("../../catalog/seed/books.csv");
+
+/// Returns the first 40 sample books. With all of them, importing and indexing would be half of the work of starting a shop.
+pub fn few_samples() -> String {
+    first_samples(40)
+}
+
+/// Returns an opening stock of one sample book.
+pub fn one_sample() -> String {
+    first_samples(1)
+}
+
+fn first_samples(count: usize) -> String {
+    SAMPLES.lines().take(1 + count).flat_map(|line| [line, "\n"]).collect()
 }
 
 /// Returns a CSV file of invented books, with these ids and units.
@@ -36,15 +45,7 @@ pub fn units(csv: &str) -> BTreeMap<u32, u64> {
     .collect()
 }
 
-/// Returns the units of each book in the default opening stock.
-///
-/// # Panics
-/// If the file can't be read.
+/// Returns the units of each book in [`few_samples`].
 pub fn opening_units() -> BTreeMap<u32, u64> {
-    units(&fs::read_to_string(opening_stock()).expect("the seed is in the repository"))
-}
-
-/// Returns an opening stock of one sample book.
-pub fn one_sample() -> String {
-    include_str!("../../catalog/seed/books.csv").lines().take(2).flat_map(|line| [line, "\n"]).collect()
+    units(&few_samples())
 }

@@ -50,7 +50,7 @@ impl Cluster {
         Self::builder().start().await
     }
 
-    /// Returns a builder for the cheapest shop: one replica of each tier, with the sample books.
+    /// Returns a builder for the cheapest shop: one replica of each tier, with a few sample books.
     pub fn builder() -> Builder {
         Builder::new()
     }

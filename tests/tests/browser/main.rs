@@ -77,7 +77,7 @@ use serde_json::json;
 use std::time::Duration;
 use tests::{Browser, Builder, Cluster, Driver, Engine};
 
-/// Starts a shop with one replica of each tier, and returns it with a driver for this kind of browser.
+/// Starts a shop with one replica of each tier and all sample books, and returns it with a driver for this kind of browser.
 async fn shop(engine: Engine) -> (Cluster, Driver) {
     shop_with(engine, Cluster::builder()).await
 }
@@ -85,7 +85,7 @@ async fn shop(engine: Engine) -> (Cluster, Driver) {
 /// Like [`shop`], with other replicas.
 async fn shop_with(engine: Engine, builder: Builder) -> (Cluster, Driver) {
     let driver = Driver::new(engine);
-    (builder.start().await, driver)
+    (builder.all_samples().start().await, driver)
 }
 
 /// Whether a browser runs the shop's scripts.

@@ -106,7 +106,7 @@ async fn an_import_needs_a_desk_session_and_a_valid_form() {
 
 #[tokio::test]
 async fn the_example_is_imported_as_it_is_and_mistakes_are_explained_in_german() {
-    let shop = small_shop().start().await;
+    let shop = small_shop().all_samples().start().await;
     let desk = at_desk(&shop, "Ann").await;
     for (language, state) in [("en", "Imported 2 books"), ("de", "2 Bücher importiert")] {
         desk.chooses_language(language);

@@ -154,7 +154,7 @@ async fn just_in_has_only_books_with_copies_and_cards_name_no_last_copy() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_sample_pages_go_with_the_sample_books() {
-    let shop = small_shop().start().await;
+    let shop = small_shop().all_samples().start().await;
     let (desk, visitor) = (at_desk(&shop, "Ann").await, shop.customer());
     visitor.wait_for_text("/", &["Winter reading", "Sample", "From the crime table"]).await;
     sends_from(&desk, "/desk/books/samples", "/desk/books/samples", &[("what", "archive")]).await.has_status(303);

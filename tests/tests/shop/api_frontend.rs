@@ -18,7 +18,7 @@ fn found(items: &[&str]) -> String {
 
 #[tokio::test]
 async fn books_are_found_by_id_topic_and_words_page_by_page() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::builder().all_samples().start().await;
     let customer = shop.customer();
     customer.get("/lookup?id=2").await.is(200, &found(&[RPCS]));
     customer.get(&format!("/lookup?id={NO_BOOK}")).await.fails(404, &NO_BOOK.to_string());

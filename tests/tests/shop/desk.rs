@@ -37,7 +37,7 @@ async fn an_unconfirmed_restock_is_repeated_with_the_same_key() {
 
 #[tokio::test]
 async fn the_desk_finds_books_and_tells_which_catalog_holds_how_many() {
-    let shop = Cluster::pairs().start().await;
+    let shop = Cluster::pairs().all_samples().start().await;
     let browser = at_desk(&shop, "Ann").await;
     let all = browser.opens("/desk/books").await;
     assert_has(&all.has_status(200).text, &["href=\"/desk/books/404\""]);

@@ -12,7 +12,7 @@ fn places(map: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn sitemap_leads_robots_to_every_book_and_topic() {
-    let shop = Cluster::pairs().start().await;
+    let shop = Cluster::pairs().all_samples().start().await;
     let robots = shop.get("frontend", "/robots.txt").await;
     let origin = shop.url("frontend");
     let sitemap_url =
@@ -59,7 +59,7 @@ fn link(document: &Value, rel: &str) -> Option<String> {
 
 #[tokio::test]
 async fn opds_reader_reaches_every_book_and_can_search() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::builder().all_samples().start().await;
     let origin = shop.url("frontend");
     let opened = async |address: &str| {
         let path = address.strip_prefix(&origin).unwrap_or_else(|| panic!("{address} is no whole address of the shop"));
@@ -114,7 +114,7 @@ async fn opds_reader_reaches_every_book_and_can_search() {
 
 #[tokio::test]
 async fn the_new_titles_are_a_feed_of_atom_too() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::builder().all_samples().start().await;
     let feed = shop.get("frontend", "/opds1/new").await;
     assert!(feed.has_status(200).header("content-type").starts_with("application/atom+xml"), "{feed}");
     assert!(feed.text.matches("<entry>").count() >= 50 && feed.text.contains("<updated>20"), "{feed}");

@@ -16,7 +16,7 @@ fn own_memory_kb(pid: u32) -> u64 {
 
 #[tokio::test]
 async fn every_replica_is_ready_within_a_second_of_its_start() {
-    let shop = Cluster::pairs().start().await;
+    let shop = Cluster::pairs().all_samples().start().await;
     shop.customer().buys(1, 1).await.expect("enough units are in stock");
     for member in shop.roster().members() {
         let name = member.name.as_str();
@@ -31,7 +31,7 @@ async fn every_replica_is_ready_within_a_second_of_its_start() {
 #[tokio::test]
 #[cfg(target_os = "linux")]
 async fn idle_replicas_stay_within_their_memory_budgets() {
-    let shop = Cluster::pairs().start().await;
+    let shop = Cluster::pairs().all_samples().start().await;
     let customer = shop.customer();
     customer.searches("novels").await.expect("found");
     customer.buys(1, 1).await.expect("enough units are in stock");

@@ -49,7 +49,7 @@ async fn unmark_item(giver: &Customer, path: &str, page: &Answer, item: &str) ->
 
 #[tokio::test]
 async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_nothing() {
-    let shop = Cluster::replicated().frontends(2).start().await;
+    let shop = Cluster::replicated().frontends(2).all_samples().start().await;
     let owner = shop.customer();
     let (own, to_give) = new_gift_list(&owner, "4").await;
     let before = visible_to_owner(&owner, &own).await;
@@ -78,7 +78,7 @@ async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_n
 
 #[tokio::test]
 async fn concurrent_givers_have_one_winner_hidden_from_the_owner() {
-    let shop = Cluster::replicated().frontends(2).start().await;
+    let shop = Cluster::replicated().frontends(2).all_samples().start().await;
     let owner = shop.customer();
     let (own, to_give) = new_gift_list(&owner, "A red kite").await;
     let before = visible_to_owner(&owner, &own).await;

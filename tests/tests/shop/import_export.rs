@@ -66,22 +66,22 @@ async fn export(shop: &Cluster, name: &str) -> String {
 
 #[tokio::test]
 async fn export_round_trips_the_opening_stock() {
-    let shop = Cluster::pairs().start().await;
-    let stock = fs::read_to_string(seed::opening_stock()).expect("the seed is in the repository");
+    let shop = Cluster::pairs().all_samples().start().await;
+    let stock = seed::SAMPLES;
     for name in ["catalogA", "catalogB"] {
-        assert_eq!(rows(&export(&shop, name).await), rows(&stock));
+        assert_eq!(rows(&export(&shop, name).await), rows(stock));
     }
     let file = shop.paths().root().join("export.csv");
     let written = shop.command("catalog", &["export", "--units", "--name", "catalogA", &file.to_string_lossy()]).await;
     assert!(written.status.success(), "{written:?}");
     let exported = fs::read_to_string(&file).expect("the file was written");
-    assert_eq!(rows(&exported), rows(&stock));
+    assert_eq!(rows(&exported), rows(stock));
 
     let imported = import(&shop, &exported, &[]).await;
     assert!(imported.status.success(), "{imported:?}");
     shop.wait_for_agreement(Duration::from_secs(5)).await;
-    assert_eq!(rows(&export(&shop, "catalogB").await), rows(&stock));
-    shop.conserves(&seed::opening_units()).await;
+    assert_eq!(rows(&export(&shop, "catalogB").await), rows(stock));
+    shop.conserves(&seed::units(stock)).await;
 }
 
 #[tokio::test]

@@ -81,7 +81,7 @@ impl CommandOutput {
 
 /// Waits until the two catalogs together hold the whole opening stock, and each holds some units.
 async fn can_sell_all(site: &Site) {
-    let stocked = seed::opening_units().values().sum::<u64>();
+    let stocked = seed::units(seed::SAMPLES).values().sum::<u64>();
     wait_until(Duration::from_secs(20), &format!("{stocked} units can be sold"), async || {
         let mut held = [0; 2];
         for (catalog, held) in ["catalogA", "catalogB"].into_iter().zip(&mut held) {
@@ -116,7 +116,7 @@ async fn up_and_down_are_idempotent_and_keep_the_data() {
         site.get(order, &format!("/orders/{number}")).await.has_status(200);
     }
     let left = site.get("frontend", "/lookup?id=1").await;
-    assert_eq!(left.integer("/item/0/count"), seed::opening_units()[&1] - 1, "{left}");
+    assert_eq!(left.integer("/item/0/count"), seed::units(seed::SAMPLES)[&1] - 1, "{left}");
 }
 
 #[tokio::test]

@@ -97,7 +97,7 @@ async fn measure_page(customer: &Customer, path: &str) -> Weight {
 
 #[tokio::test]
 async fn every_page_weighs_what_it_may() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::builder().all_samples().start().await;
     shop.wait_for_search_index(std::time::Duration::from_mins(1)).await;
     let customer = shop.customer();
     let order = customer.presses_buy(1).await.has_status(303).header("location").to_owned();

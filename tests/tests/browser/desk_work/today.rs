@@ -8,7 +8,7 @@ use tests::{Cluster, Driver, Engine};
 #[tokio::test]
 async fn no_page_of_the_desk_breaks_a_rule_of_accessibility_with_chromium() {
     let driver = Driver::new(Engine::Chromium);
-    let busy = BusyDesk::start(Cluster::builder()).await.with_online_orders().await;
+    let busy = BusyDesk::start(Cluster::builder().all_samples()).await.with_online_orders().await;
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &busy.service.shop).await;
     browser.says("[data-badge=orders]:not([hidden])", "2 to pack").await;

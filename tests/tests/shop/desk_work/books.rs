@@ -101,7 +101,7 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
 
 #[tokio::test]
 async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_own() {
-    let shop = Cluster::pairs().start().await;
+    let shop = Cluster::pairs().all_samples().start().await;
     let desk = at_desk(&shop, "Ann").await;
     let list = desk.wait_for_page(LIST, "405 sample books are listed.").await;
     assert_has(&list.text, &["1–50 of 405 books", "Page 1 of 9"]);
@@ -147,7 +147,7 @@ async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_o
 
 #[tokio::test]
 async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::builder().all_samples().start().await;
     let desk = at_desk(&shop, "Ann").await;
     let book = [
         ("isbn", "9780306406157"),
