@@ -300,6 +300,9 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64, purchases: u32) {
     let received = total(service, "payments.csv", "amount").await;
     assert!(received > 0 && discount_cents > 0 && parts.iter().any(|part| part.is_online));
     assert!(total(service, "gift-cards.csv", "refunded").await > 0);
+    let on_cards = total(service, "gift-cards.csv", "outstanding").await;
+    let sum = format!("Outstanding at the end €{}.{:02}", on_cards / 100, on_cards % 100);
+    service.desk.opens("/desk/reports").await.has_text(&[&sum]);
     assert_eq!(total(service, "takings.csv", "gross").await, received);
     assert_eq!(total(service, "invoices.csv", "gross").await, received);
     assert_eq!(total(service, "titles.csv", "gross").await, received);
