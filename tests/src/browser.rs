@@ -97,7 +97,7 @@ impl Browser<'_> {
         self.wait_for_page_after(&page).await;
     }
 
-    /// Waits until another page has loaded than the one with this `performance.timeOrigin`.
+    /// Waits until a page with a different `performance.timeOrigin` has loaded.
     async fn wait_for_page_after(&self, page: &Value) {
         wait_until(SHOWN_WITHIN, "the next page has loaded", async || {
             let now = self.try_sync("return [performance.timeOrigin, document.readyState]", &[]).await?;

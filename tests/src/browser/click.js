@@ -1,8 +1,8 @@
 // The body of a function that clicks `element`, and tells whether the browser now leaves the page.
 //
-// It aims and clicks in one step. Mouse events from outside can miss: a page that has just opened may still scroll to its focus.
+// It aims and clicks in one step. Mouse events from outside can miss: a page that has just opened may still scroll to its focused element.
 
-/** Returns what a click at the centre would hit, unless that is something else. */
+/** Returns the element under the centre, or null if another element covers it. */
 const aim = () => {
   const [box] = element.getClientRects();
   const hit = box ? document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2) : null;
@@ -10,7 +10,8 @@ const aim = () => {
 };
 if (!aim()) element.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' });
 const target = aim();
-if (!target || target.closest(':disabled')) return false;
+if (!target) return false;
+if (target.closest(':disabled')) return null;
 
 /** Returns whether the browser goes on with its usual action. */
 const send = (type) => target.dispatchEvent(new PointerEvent(type, { bubbles: true, cancelable: true, detail: 1 }));

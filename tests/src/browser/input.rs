@@ -11,7 +11,7 @@ use std::path::Path;
 /// The key of an element's id in the protocol.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
-/// The beginning of the next two scripts. They return null if the element is not there yet, and false if they can't use it.
+/// The common start of the two scripts below. They return null if the element is not ready yet, and false if they can't use it.
 const FIND_ELEMENT: &str = "
     const element = document.querySelector(arguments[0]);
     if (!element) return null;";
@@ -29,7 +29,8 @@ const SELECT_TEXT: &str = "
 const SPECIAL_KEYS: std::ops::RangeInclusive<char> = '\u{e000}'..='\u{e05d}';
 
 impl Browser<'_> {
-    /// Clicks an element. If that follows a link or sends a form, Chromium also waits for the next page.
+    /// Clicks an element. Chromium waits for the page that an uncovered link or button leads to, but not for one that a script opens.
+    /// For a link to a file, use [`Self::downloads`].
     pub async fn clicks(&self, selector: &str) {
         match self.try_in_chromium(CLICK, selector).await {
             Some(click) if click["leaves"] == true => self.wait_for_page_after(&click["page"]).await,
@@ -64,13 +65,13 @@ impl Browser<'_> {
         self.send_to(selector, "value", &json!({"text": file.to_string_lossy()})).await;
     }
 
-    /// Runs one of the scripts above in Chromium, as soon as the element is there. Returns its result if it has succeeded.
+    /// Runs one of the scripts above in Chromium, as soon as the element is ready. Returns its result if it has succeeded.
     async fn try_in_chromium(&self, script: &str, selector: &str) -> Option<Value> {
         if self.driver.engine() != Engine::Chromium {
             return None;
         }
         let script = format!("{FIND_ELEMENT}\n{script}");
-        let result = wait_until(SHOWN_WITHIN, &format!("{selector} is there"), async || {
+        let result = wait_until(SHOWN_WITHIN, &format!("{selector} is ready"), async || {
             let result = self.try_sync(&script, &[json!(selector)]).await?;
             if result.is_null() { Err(self.address().await) } else { Ok(result) }
         })

@@ -82,7 +82,7 @@ async fn shop(engine: Engine) -> (Cluster, Driver) {
     shop_with(engine, Cluster::builder()).await
 }
 
-/// Like [`shop`], with other replicas.
+/// Like [`shop`], with other replicas. It ignores the builder's stock.
 async fn shop_with(engine: Engine, builder: Builder) -> (Cluster, Driver) {
     let driver = Driver::new(engine);
     (builder.all_samples().start().await, driver)

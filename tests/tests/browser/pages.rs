@@ -64,7 +64,7 @@ pub(crate) async fn assert_pages_accessible(browser: &Browser<'_>, shop: &Cluste
     assert!(violations.is_empty(), "{} violations\n{}", violations.len(), violations.join("\n"));
 }
 
-/// The API's description repeats two templates so often that axe would need as long for it as for twenty other pages.
+/// Checks the API's description without most of its entries. They repeat two templates, and would take axe as long as twenty pages.
 async fn assert_api_docs_accessible(browser: &Browser<'_>, shop: &Cluster) {
     browser.opens(&format!("{}/api/docs", shop.url("frontend"))).await;
     browser.resize(320, 900).await;

@@ -1,4 +1,4 @@
-//! Schemathesis sends a shop what its OpenAPI document allows and forbids. The rules that the document can't state are in
+//! Schemathesis checks a shop's answers against its OpenAPI document. The rules that the document can't state are in
 //! `tools/scripts/contract_hooks.py`.
 //!
 //! `SCHEMATHESIS` names the program; `./runme.sh test --slow` installs it.

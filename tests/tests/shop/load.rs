@@ -7,7 +7,7 @@ use tests::Cluster;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn classic_mix_notices_no_crash_and_passes_the_audit() {
-    let shop = Cluster::pairs().start().await;
+    let shop = Cluster::pairs().all_samples().start().await;
     let plan = plan(&shop, Scenario::Mixed, Load::Clients(8));
     let customers = load_client::run(&plan, Progress::Silent, std::future::pending());
     let crashes = async {

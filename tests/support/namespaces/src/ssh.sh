@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs ssh with the settings beside this file.
 #
-# Encrypting a copy of the program takes seconds. So the copy waits in a file for `log-in.sh`, unless `real-copies` exists here.
+# Encrypting a copy of the program takes seconds. So the copy is handed to `log-in.sh` in a file, unless `real-copies` exists here.
 
 here=${0%/*}
 PATH=${PATH#*:}

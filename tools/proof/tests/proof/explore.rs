@@ -144,7 +144,7 @@ fn without_a_witness_at_the_start_an_entry_is_written_twice() {
 }
 
 #[test]
-fn a_repeated_box_and_a_cancellation_leave_every_unit_once() {
+fn a_repeated_box_or_a_cancellation_leaves_every_unit_once() {
     assert_holds(&waiting_shop(Budget { deliveries: 2, ..Budget::default() }));
     assert_holds(&waiting_shop(Budget { deliveries: 1, cancellations: 1, ..Budget::default() }));
 }
