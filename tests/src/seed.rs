@@ -8,7 +8,7 @@ pub const HEADER: &str = "id,title,authors,year,language,topic,price,units";
 /// The opening stock of a new shop.
 pub const SAMPLES: &str = include_str!("../../catalog/seed/books.csv");
 
-/// Returns the first 40 sample books. With all of them, importing and indexing would be half of the work of starting a shop.
+/// Returns the first 40 sample books. A shop starts with about a quarter less work than with all of them.
 pub fn few_samples() -> String {
     first_samples(40)
 }
