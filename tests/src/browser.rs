@@ -21,6 +21,7 @@ use base64::Engine as _;
 use serde_json::{Value, json};
 use session::Session;
 use std::fs;
+use std::sync::Mutex;
 use std::time::Duration;
 
 /// Time limit until a page shows the expected content.
@@ -34,6 +35,8 @@ pub struct Browser<'a> {
     /// The capabilities of its session.
     capabilities: Value,
     has_scripts: bool,
+    /// The looks of texts whose contrast has been checked, as `audit.js` describes them.
+    checked_looks: Mutex<Vec<String>>,
 }
 
 impl Browser<'_> {

@@ -89,12 +89,16 @@ impl Browser<'_> {
     /// Returns the violations of these rules, or of all.
     async fn run_axe(&self, rules: Option<&[&str]>) -> Vec<String> {
         let script = format!("{LOAD_AXE}\n{WAIT_FOR_TRANSITIONS}\n{AUDIT}");
-        let mut violations = self.runs(&script, &[json!(rules)]).await;
-        if violations.is_null() {
+        let arguments = [json!(rules), json!(*self.checked_looks.lock().expect("no panic"))];
+        let mut result = self.runs(&script, &arguments).await;
+        if result.is_null() {
             self.install_axe().await;
-            violations = self.runs(&script, &[json!(rules)]).await;
+            result = self.runs(&script, &arguments).await;
         }
-        serde_json::from_value(violations).expect("a list of texts")
+        let (violations, looks): (Vec<String>, Vec<String>) =
+            serde_json::from_value(result).expect("two lists of texts");
+        self.checked_looks.lock().expect("no panic").extend(looks);
+        violations
     }
 
     /// Gives the open page the function `loadAxe`. Chromium also gives it to the tab's later pages, and then reuses the code that it

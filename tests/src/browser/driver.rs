@@ -4,6 +4,7 @@ use super::Browser;
 use super::engine::{Engine, headless_shell};
 use super::session::Session;
 use std::path::PathBuf;
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicU32, Ordering};
 use tempfile::TempDir;
 
@@ -66,7 +67,7 @@ impl Driver {
         std::fs::create_dir_all(&profile).expect("a directory can be made in a new one");
         let capabilities = self.engine.capabilities(&profile, scripts, self.shell.as_deref());
         let session = Session::start(self.engine, &home.join("log"), &capabilities).await?;
-        Ok(Browser { driver: self, session, capabilities, has_scripts: scripts })
+        Ok(Browser { driver: self, session, capabilities, has_scripts: scripts, checked_looks: Mutex::default() })
     }
 
     /// Returns the command lines of the running browsers of this driver, found by its directory.
