@@ -63,6 +63,8 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
         Op::Note { text, .. } => Changed::Note(text.into()),
         Op::Open { .. }
         | Op::Give { .. }
+        | Op::HandOver(_)
+        | Op::After { .. }
         | Op::Sell(_)
         | Op::Void { .. }
         | Op::CancelLine { .. }

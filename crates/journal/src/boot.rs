@@ -5,7 +5,7 @@
 //! before any entry leaves the process. Without a witness, all members are asked. If a doubt remains, the replica continues as
 //! a new actor that owns no units.
 
-use crate::{ActorId, Hash, Head};
+use crate::{ActorId, Hash, Head, Held};
 use serde::{Deserialize, Serialize};
 
 /// The last own entry that may have been visible outside this process.
@@ -14,6 +14,14 @@ pub struct Witness {
     pub actor: ActorId,
     /// The end of its journal.
     pub head: Head,
+    /// The number of entries in other journals that have had a handover. A stand-in writes in those too.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub foreign_entries: u64,
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+fn is_zero(number: &u64) -> bool {
+    *number == 0
 }
 
 /// How a replica returns after a restart, as its own files decide.
@@ -27,25 +35,22 @@ pub enum Rejoin {
     New,
 }
 
-/// Decides from the files as which actor a replica returns. `data` is the actor in the database with its head, `at_witness` is the
-/// hash that the database has for the witness's entry, and `ended` is whether the actor is known to be frozen or retired.
+/// Decides from the files as which actor a replica returns. `identity` is the actor in the database, and `hash_at` looks up the
+/// hash that the database has for an entry.
 pub fn rejoin(
-    data: Option<(ActorId, Head)>,
+    identity: Option<ActorId>,
+    held: &Held,
     witness: Option<Witness>,
-    at_witness: Option<Hash>,
-    ended: bool,
+    hash_at: impl FnOnce(ActorId, u64) -> Option<Hash>,
 ) -> Rejoin {
-    match (data, witness) {
-        (None, _) => Rejoin::New,
-        (Some(_), _) if ended => Rejoin::New,
-        // A witness decides alone, whatever the members remember: its entry was seen outside. If it names another actor, this
-        // one was replaced.
-        (Some((actor, head)), Some(witness)) => {
-            let holds = head.seq >= witness.head.seq && at_witness == Some(witness.head.hash);
-            if witness.actor == actor && holds { Rejoin::Same } else { Rejoin::New }
-        }
-        (Some(_), None) => Rejoin::Ask,
-    }
+    let Some(me) = identity.filter(|me| !held.has_ended(*me)) else { return Rejoin::New };
+    let Some(witness) = witness else { return Rejoin::Ask };
+    // A witness decides alone, whatever the members remember: its entry was seen outside. If it names another actor, this one was
+    // replaced.
+    let is_complete = witness.actor == me
+        && hash_at(me, witness.head.seq) == Some(witness.head.hash)
+        && held.foreign_entries(me) >= witness.foreign_entries;
+    if is_complete { Rejoin::Same } else { Rejoin::New }
 }
 
 /// What one member reports about the asking actor.
@@ -58,12 +63,18 @@ pub struct Sighting {
 }
 
 impl Sighting {
-    /// Compares a peer's report with this replica's data: `theirs` is how far the peer holds the journal, `mine` is the hash
-    /// here at that number, and `ended` is whether the peer knows the actor as frozen or retired.
-    pub fn from_heads(theirs: Option<Head>, mine: Option<Hash>, ended: bool) -> Self {
-        match theirs {
-            None => Self { seq: 0, agrees: !ended },
-            Some(theirs) => Self { seq: theirs.seq, agrees: mine == Some(theirs.hash) && !ended },
+    /// Compares a peer's report with the data of `me`. `hash_at` looks up the hash that this data has for an entry.
+    pub fn from_peer(
+        me: ActorId,
+        mine: &Held,
+        theirs: &Held,
+        hash_at: impl FnOnce(ActorId, u64) -> Option<Hash>,
+    ) -> Self {
+        // Data from before a handover can't tell what this replica has written since, in its own journal or as a stand-in.
+        let agrees = !theirs.has_ended(me) && mine.has_handovers_of(theirs);
+        match theirs.heads.get(&me).filter(|_| mine.writer_of(me) == me) {
+            None => Self { seq: 0, agrees },
+            Some(head) => Self { seq: head.seq, agrees: agrees && hash_at(me, head.seq) == Some(head.hash) },
         }
     }
 }
@@ -77,59 +88,106 @@ pub enum Verdict {
     New,
 }
 
-/// Decides from the reports. `None` is a member that did not answer; `mine` is how far this replica holds its own journal.
-pub fn judge(mine: Head, answers: &[Option<Sighting>]) -> Verdict {
-    let believed =
-        answers.iter().all(|answer| answer.is_some_and(|sighting| sighting.seq <= mine.seq && sighting.agrees));
-    if believed { Verdict::Same } else { Verdict::New }
+/// Decides from the reports whether the data of `me` is current. `None` is a member that did not answer.
+pub fn judge(me: ActorId, held: &Held, answers: &[Option<Sighting>]) -> Verdict {
+    // While its journal is handed over, further entries in it are those of the stand-in.
+    let last_written = if held.writer_of(me) == me { held.head(me).seq } else { u64::MAX };
+    let confirms = |answer: &Option<Sighting>| answer.is_some_and(|seen| seen.seq <= last_written && seen.agrees);
+    // The members were not asked about the journals that a stand-in writes for others.
+    let stands_in = held.journals_handed_to(me).next().is_some();
+    if answers.iter().all(confirms) && !stands_in { Verdict::Same } else { Verdict::New }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Body;
+    use crate::{Body, Handover};
 
     const ACTOR: ActorId = ActorId::from_bits(1);
+    const OTHER: ActorId = ActorId::from_bits(2);
 
     fn head(seq: u64) -> Head {
         (0..seq).fold(Head::genesis(ACTOR), |head, n| head.next(&Body::write(&n).expect("a number is JSON")))
     }
 
-    fn witness(seq: u64) -> Witness {
-        Witness { actor: ACTOR, head: head(seq) }
+    fn held(seq: u64) -> Held {
+        Held { heads: [(ACTOR, head(seq))].into(), ..Held::default() }
+    }
+
+    /// Adds a handover of `journal` as its entry 3, which the data holds up to entry `seq`.
+    fn with_handover(mut held: Held, journal: ActorId, to: ActorId, seq: u64) -> Held {
+        held.heads.insert(journal, head(seq));
+        held.handovers.insert(journal, Handover { to, after: [(journal, 2)].into() });
+        held
+    }
+
+    fn hashes(held: &Held) -> impl FnOnce(ActorId, u64) -> Option<Hash> {
+        |actor, seq| (seq <= held.head(actor).seq).then(|| head(seq).hash)
+    }
+
+    fn restart(data: &Held, witness: Option<Witness>) -> Rejoin {
+        rejoin(Some(ACTOR), data, witness, hashes(data))
+    }
+
+    fn ask(mine: &Held, theirs: &Held) -> Verdict {
+        judge(ACTOR, mine, &[Some(Sighting::from_peer(ACTOR, mine, theirs, hashes(mine)))])
     }
 
     #[test]
-    fn data_as_new_as_the_witness_or_newer_is_believed_without_asking() {
-        assert_eq!(rejoin(Some((ACTOR, head(5))), Some(witness(5)), Some(head(5).hash), false), Rejoin::Same);
-        assert_eq!(rejoin(Some((ACTOR, head(6))), Some(witness(5)), Some(head(5).hash), false), Rejoin::Same);
+    fn data_that_hold_what_was_witnessed_go_on() {
+        assert_eq!(restart(&held(5), Some(held(5).witness(ACTOR))), Rejoin::Same);
+        assert_eq!(restart(&held(6), Some(held(5).witness(ACTOR))), Rejoin::Same);
     }
 
     #[test]
-    fn data_older_than_its_witness_or_of_another_history_or_actor_is_never_believed() {
-        assert_eq!(rejoin(Some((ACTOR, head(4))), Some(witness(5)), None, false), Rejoin::New);
-        assert_eq!(rejoin(Some((ACTOR, head(5))), Some(witness(5)), Some(head(3).hash), false), Rejoin::New);
-        let other = Some(Witness { actor: ActorId::from_bits(2), head: head(5) });
-        assert_eq!(rejoin(Some((ACTOR, head(5))), other, Some(head(5).hash), false), Rejoin::New);
+    fn data_older_than_or_different_from_their_witness_are_a_new_actor() {
+        let witness = held(5).witness(ACTOR);
+        assert_eq!(restart(&held(4), Some(witness)), Rejoin::New);
+        assert_eq!(rejoin(Some(ACTOR), &held(5), Some(witness), |_, _| Some(head(3).hash)), Rejoin::New);
+        assert_eq!(restart(&held(5), Some(Witness { actor: OTHER, ..witness })), Rejoin::New);
     }
 
     #[test]
-    fn data_without_a_witness_has_to_be_confirmed_by_all_members() {
-        assert_eq!(rejoin(Some((ACTOR, head(5))), None, None, false), Rejoin::Ask);
+    fn data_that_lack_entries_of_a_stand_in_are_a_new_actor() {
+        let standing_in = |seq| with_handover(held(5), OTHER, ACTOR, seq);
+        let witness = Some(standing_in(4).witness(ACTOR));
+        assert_eq!([3, 4].map(|seq| restart(&standing_in(seq), witness)), [Rejoin::New, Rejoin::Same]);
+        assert_eq!(restart(&held(5), witness), Rejoin::New);
     }
 
     #[test]
-    fn no_data_or_a_frozen_actor_is_a_new_actor_whatever_the_witness_says() {
-        assert_eq!(rejoin(None, Some(witness(5)), None, false), Rejoin::New);
-        assert_eq!(rejoin(Some((ACTOR, head(5))), Some(witness(5)), Some(head(5).hash), true), Rejoin::New);
+    fn without_a_witness_all_members_are_asked() {
+        assert_eq!(restart(&held(5), None), Rejoin::Ask);
     }
 
     #[test]
-    fn one_member_that_is_silent_or_knows_more_is_enough_to_be_new() {
+    fn an_empty_disk_and_a_frozen_actor_are_new() {
+        let witness = Some(held(5).witness(ACTOR));
+        assert_eq!(rejoin(None, &Held::default(), witness, |_, _| None), Rejoin::New);
+        assert_eq!(restart(&Held { frozen: [(ACTOR, String::new())].into(), ..held(5) }, witness), Rejoin::New);
+    }
+
+    #[test]
+    fn one_member_that_is_silent_or_knows_more_or_other_means_a_new_actor() {
         let sighting = |seq| Some(Sighting { seq, agrees: true });
-        assert_eq!(judge(head(5), &[sighting(5), sighting(0)]), Verdict::Same);
-        assert_eq!(judge(head(5), &[sighting(5), None]), Verdict::New);
-        assert_eq!(judge(head(5), &[sighting(6), sighting(5)]), Verdict::New);
-        assert_eq!(judge(head(5), &[Some(Sighting { seq: 4, agrees: false })]), Verdict::New);
+        let verdict = |answers: &[_]| judge(ACTOR, &held(5), answers);
+        assert_eq!(verdict(&[sighting(5), sighting(0)]), Verdict::Same);
+        assert_eq!(verdict(&[sighting(5), None]), Verdict::New);
+        assert_eq!(verdict(&[sighting(6), sighting(5)]), Verdict::New);
+        assert_eq!(verdict(&[Some(Sighting { seq: 4, agrees: false })]), Verdict::New);
+    }
+
+    #[test]
+    fn a_stopped_replica_needs_no_witness_while_its_stand_in_writes() {
+        let stopped = |seq| with_handover(Held::default(), ACTOR, OTHER, seq);
+        assert_eq!(ask(&stopped(3), &stopped(7)), Verdict::Same);
+        assert_eq!(ask(&held(2), &stopped(7)), Verdict::New);
+    }
+
+    #[test]
+    fn a_stand_in_without_a_witness_is_a_new_actor() {
+        let standing_in = with_handover(held(5), OTHER, ACTOR, 3);
+        assert_eq!(ask(&standing_in, &standing_in), Verdict::New);
+        assert_eq!(ask(&held(5), &standing_in), Verdict::New);
     }
 }

@@ -5,6 +5,7 @@
 
 use crate::held::went_on;
 use crate::{Absorbed, ActorId, Arrived, Entry, Hash, Held, Operation, Run, absorb};
+use std::collections::{BTreeMap, VecDeque};
 
 /// Why a run of entries is refused. No entry of it is accepted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -29,12 +30,14 @@ pub struct Draft<O> {
     pub(crate) held: Held,
     pub(crate) entries: Vec<Entry>,
     pub(crate) arrived: Vec<Arrived<O>>,
+    /// The entries that wait for entries of another journal. If those don't come in this batch, they have to be sent again.
+    waiting: BTreeMap<ActorId, VecDeque<(Entry, Arrived<O>)>>,
 }
 
 impl<O: Operation> Draft<O> {
     /// An empty draft for the replica that writes as `me` and holds `held`.
     pub fn new(me: ActorId, held: Held) -> Self {
-        Self { me, held, entries: Vec::new(), arrived: Vec::new() }
+        Self { me, held, entries: Vec::new(), arrived: Vec::new(), waiting: BTreeMap::new() }
     }
 
     pub fn me(&self) -> ActorId {
@@ -56,7 +59,7 @@ impl<O: Operation> Draft<O> {
     pub fn state_if_actor_ended(&self, before: &Held) -> Option<(String, Held)> {
         let reason = self.held.end_reason(self.me)?;
         let Held { frozen, retired, .. } = self.held.clone();
-        Some((reason, Held { heads: before.heads.clone(), frozen, retired }))
+        Some((reason, Held { frozen, retired, ..before.clone() }))
     }
 
     /// The stored entry whose hash [`Self::accept_run`] needs for `run`; `None` if it needs none.
@@ -74,10 +77,8 @@ impl<O: Operation> Draft<O> {
         }
         let existing = self.entries.iter().find(|entry| entry.actor == run.actor && entry.head.seq == run.head.seq);
         match absorb(run, self.held.head(run.actor), held.or(existing.map(|entry| entry.head.hash))) {
-            // Another process writes as this actor, from a copy of its data.
-            Absorbed::New(entries) if run.actor == self.me && !entries.is_empty() => {
-                let seq = run.head.seq;
-                self.freeze(run.actor, format!("another process writes as this actor, up to entry {seq}"));
+            Absorbed::New(entries) if self.held.writer_of(run.actor) == self.me && !entries.is_empty() => {
+                self.freeze_own_actor(run.head.seq);
                 Ok(())
             }
             Absorbed::New(entries) => self.add_up_to_its_end(run.actor, entries),
@@ -95,6 +96,11 @@ impl<O: Operation> Draft<O> {
         self.held.freeze(actor, reason);
     }
 
+    /// Another process has written entry `seq` of a journal that only this replica may write, from a copy of its data.
+    fn freeze_own_actor(&mut self, seq: u64) {
+        self.freeze(self.me, format!("another process writes as this actor, up to entry {seq}"));
+    }
+
     /// Accepts entries of a retired actor up to the end of its journal only.
     fn add_up_to_its_end(&mut self, actor: ActorId, mut entries: Vec<Entry>) -> Result<(), RunError> {
         let (Some(end), Some(last)) = (self.held.retired.get(&actor).copied(), entries.last()) else {
@@ -110,8 +116,9 @@ impl<O: Operation> Draft<O> {
         self.add(entries)
     }
 
-    fn add(&mut self, entries: Vec<Entry>) -> Result<(), RunError> {
-        // Operations are large, so a temporary list of them would be slow.
+    fn add(&mut self, mut entries: Vec<Entry>) -> Result<(), RunError> {
+        let Some(journal) = entries.first().map(|entry| entry.actor) else { return Ok(()) };
+        // Operations are large, so a temporary list of all of them would be slow.
         let earlier = self.arrived.len();
         self.arrived.reserve(entries.len());
         for entry in &entries {
@@ -125,36 +132,67 @@ impl<O: Operation> Draft<O> {
                 }
             }
         }
-        for entry in &entries {
-            self.held.heads.insert(entry.actor, entry.head);
-        }
-        for (actor, end) in self.arrived[earlier..].iter().filter_map(|entry| entry.op.retires()) {
-            self.held.retire(actor, end);
+        // From the first entry with prerequisites on, the run has to wait. Most runs have no such entry.
+        let ready = self.arrived[earlier..].iter().take_while(|entry| entry.op.prerequisites().is_none()).count();
+        self.waiting.insert(journal, entries.drain(ready..).zip(self.arrived.drain(earlier + ready..)).collect());
+        for (entry, arrived) in entries.iter().zip(&self.arrived[earlier..]) {
+            self.held.append(journal, entry.head, &arrived.op);
         }
         self.entries.extend(entries);
+        self.accept_waiting_entries();
         Ok(())
+    }
+
+    /// Accepts the waiting entries of all journals, as far as their prerequisites are here.
+    fn accept_waiting_entries(&mut self) {
+        while let Some((entry, arrived)) = self.next_acceptable() {
+            // A run may contain the handover to this replica, and go on after it.
+            if self.held.writer_of(entry.actor) == self.me {
+                return self.freeze_own_actor(arrived.seq);
+            }
+            self.held.append(entry.actor, entry.head, &arrived.op);
+            self.arrived.push(arrived);
+            self.entries.push(entry);
+        }
+    }
+
+    fn next_acceptable(&mut self) -> Option<(Entry, Arrived<O>)> {
+        let held = &self.held;
+        let is_acceptable = |(_, next): &mut (Entry, Arrived<O>)| {
+            // The journal may have been retired or frozen while this entry waited.
+            held.read_up_to(next.actor) < next.seq && next.op.prerequisites().is_none_or(|needed| held.has_all(needed))
+        };
+        self.waiting.values_mut().find_map(|queue| queue.pop_front_if(is_acceptable))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Body, Head};
+    use crate::{Body, Handover, Head};
     use serde::{Deserialize, Serialize};
 
-    /// A test operation: a number, or the retirement of the other actor at `end`.
-    #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+    /// A test operation: a number, the retirement of the other actor at `end`, or a handover.
+    #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
     #[serde(untagged)]
     enum Note {
         Number(u64),
         End { end: Head },
+        Handover(Handover),
     }
 
     impl Operation for Note {
         fn retires(&self) -> Option<(ActorId, Head)> {
             match self {
-                Self::Number(_) => None,
+                Self::Number(_) | Self::Handover(_) => None,
                 Self::End { end } => Some((OTHER, *end)),
+            }
+        }
+
+        fn hands_over(&self) -> Option<&Handover> {
+            match self {
+                Self::Number(_) | Self::End { .. } => None,
+                Self::Handover(handover) => Some(handover),
             }
         }
     }
@@ -182,7 +220,10 @@ mod tests {
         let mut draft = draft();
         assert_eq!(draft.accept_run(&run(OTHER, &[1, 2]), None), Ok(()));
         assert_eq!(draft.accept_run(&run(OTHER, &[1, 2, 3]), None), Ok(()));
-        assert_eq!(draft.arrived().iter().map(|entry| entry.op).collect::<Vec<_>>(), [1, 2, 3].map(Note::Number));
+        assert_eq!(
+            draft.arrived().iter().map(|entry| entry.op.clone()).collect::<Vec<_>>(),
+            [1, 2, 3].map(Note::Number)
+        );
         assert_eq!(draft.held.heads[&OTHER], run(OTHER, &[1, 2, 3]).head);
     }
 
@@ -203,6 +244,34 @@ mod tests {
         assert_eq!(draft.accept_run(&run(ME, &[1]), None), Ok(()));
         assert!(draft.held().has_ended(ME));
         assert!(draft.arrived().is_empty());
+    }
+
+    /// Reads these entries of the own journal, after this replica has handed it to the other actor.
+    fn read_own_journal(notes: &[Note]) -> Draft<Note> {
+        let handovers = [(ME, Handover { to: OTHER, after: [].into() })].into();
+        let mut draft = Draft::new(ME, Held { handovers, ..Held::default() });
+        let bodies = notes.iter().map(|note| Body::write(note).expect("a note is JSON")).collect();
+        assert_eq!(draft.accept_run(&Run::following(ME, Head::genesis(ME), bodies), None), Ok(()));
+        draft
+    }
+
+    fn hand_back() -> Note {
+        Note::Handover(Handover { to: ME, after: [(OTHER, 2)].into() })
+    }
+
+    #[test]
+    fn a_replica_writes_again_once_it_has_all_entries_of_its_stand_in() {
+        let mut draft = read_own_journal(&[Note::Number(1), hand_back()]);
+        assert!(!draft.held().may_write(ME, ME));
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 2]), None), Ok(()));
+        assert!(draft.held().may_write(ME, ME));
+    }
+
+    #[test]
+    fn an_own_entry_after_the_hand_back_freezes_this_replica() {
+        let mut draft = read_own_journal(&[hand_back(), Note::Number(1)]);
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 2]), None), Ok(()));
+        assert!(draft.held().has_ended(ME));
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! How far a replica holds each journal, and which journals have ended.
 
-use crate::{ActorId, Head, Heads};
+use crate::{ActorId, Handover, Head, Heads, Prerequisites, Witness};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use std::collections::BTreeMap;
 
@@ -20,12 +20,20 @@ pub struct Held {
     /// Retired actors, with the end of their journals.
     #[serde(default)]
     pub retired: Retired,
+    /// The last handover of each journal that has one.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub handovers: BTreeMap<ActorId, Handover>,
 }
 
 impl Held {
     /// The last held entry of this actor's journal.
     pub fn head(&self, actor: ActorId) -> Head {
         self.heads.get(&actor).copied().unwrap_or_else(|| Head::genesis(actor))
+    }
+
+    /// The witness of all entries that `me` has written here.
+    pub fn witness(&self, me: ActorId) -> Witness {
+        Witness { actor: me, head: self.head(me), foreign_entries: self.foreign_entries(me) }
     }
 
     /// Whether `actor` is frozen or retired, and so must not write.
@@ -60,10 +68,21 @@ impl Held {
         self.retired.iter().filter_map(beyond).collect()
     }
 
-    fn read_up_to(&self, actor: ActorId) -> u64 {
+    pub(crate) fn read_up_to(&self, actor: ActorId) -> u64 {
         let seq = self.head(actor).seq;
         let ended = self.retired.get(&actor).is_some_and(|end| seq >= end.seq);
         if ended || self.frozen.contains_key(&actor) { u64::MAX } else { seq }
+    }
+
+    /// Records the next entry of `journal`, with its effect on the journals themselves.
+    pub(crate) fn append(&mut self, journal: ActorId, head: Head, op: &impl Operation) {
+        self.heads.insert(journal, head);
+        if let Some((actor, end)) = op.retires() {
+            self.retire(actor, end);
+        }
+        if let Some(handover) = op.hands_over() {
+            self.handovers.insert(journal, handover.clone());
+        }
     }
 
     /// Rejects all further entries of `actor`. The first reason stays.
@@ -72,7 +91,7 @@ impl Held {
     }
 
     /// Rejects entries of `actor` after `end`. If it has written more, it was alive, and is frozen.
-    pub(crate) fn retire(&mut self, actor: ActorId, end: Head) {
+    fn retire(&mut self, actor: ActorId, end: Head) {
         let held = self.head(actor);
         let recorded_end = self.retired.entry(actor).or_insert(end);
         if end.seq < recorded_end.seq {
@@ -91,10 +110,20 @@ pub(crate) fn went_on(end: u64, seq: u64) -> String {
     )
 }
 
-/// An operation in a journal. The journal only needs to know whether it retires an actor.
+/// An operation in a journal. The journal only needs to know how it affects the journals themselves.
 pub trait Operation: Serialize + DeserializeOwned {
     /// The actor that this operation retires, and the end of its journal.
     fn retires(&self) -> Option<(ActorId, Head)> {
         None
+    }
+
+    /// The handover of the journal in which this operation stands.
+    fn hands_over(&self) -> Option<&Handover> {
+        None
+    }
+
+    /// The entries of other journals that a replica has to accept before this one.
+    fn prerequisites(&self) -> Option<&Prerequisites> {
+        self.hands_over().map(|handover| &handover.after)
     }
 }

@@ -4,7 +4,7 @@
 //! in one transaction. The driver must not show or send anything of the batch before the transaction and the witness are on
 //! disk.
 
-use crate::{ActorId, Body, Draft, Entry, Head, Held, Operation, Witness};
+use crate::{ActorId, Body, Draft, Entry, Held, Operation, Witness};
 use std::marker::PhantomData;
 
 /// A journal entry with its parsed operation.
@@ -28,36 +28,58 @@ pub trait Machine {
 
     /// Executes a command. The entries that it writes belong to the batch.
     fn decide(&mut self, command: Self::Command, entry_writer: &mut EntryWriter<Self::Op>) -> Self::Reply;
+
+    /// Whether a command only passes a journal on. No other command is executed while the replica's own journal is handed over.
+    fn is_handover(_command: &Self::Command) -> bool {
+        false
+    }
 }
 
-/// Appends entries to the replica's own journal.
+/// The refusal of a command by a replica that has handed its journal over, and does not have it back yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HandedOver;
+
+/// Appends entries to the replica's own journal, or to one for which it stands in.
 #[derive(Debug)]
 pub struct EntryWriter<O> {
-    actor: ActorId,
-    head: Head,
+    me: ActorId,
+    /// The journal that gets the next entry.
+    journal: ActorId,
+    held: Held,
     written: Vec<Entry>,
-    retired: Vec<(ActorId, Head)>,
     op: PhantomData<fn(O)>,
 }
 
 impl<O: Operation> EntryWriter<O> {
-    /// A writer that continues after `head`.
-    fn new(actor: ActorId, head: Head) -> Self {
-        Self { actor, head, written: Vec::new(), retired: Vec::new(), op: PhantomData }
-    }
-
     /// Appends an entry and returns its number.
     pub fn write(&mut self, op: &O) -> u64 {
+        let actor = self.journal;
+        assert_eq!(self.held.writer_of(actor), self.me, "only the writer of a journal may append to it");
         let body = Body::write(op).expect("an operation has string keys only, so it has a JSON form");
-        self.head = self.head.next(&body);
-        self.written.push(Entry { actor: self.actor, head: self.head, body });
-        self.retired.extend(op.retires());
-        self.head.seq
+        let head = self.held.head(actor).next(&body);
+        self.written.push(Entry { actor, head, body });
+        self.held.append(actor, head, op);
+        head.seq
     }
 
-    /// The actor that writes.
+    /// The actor whose journal gets the next entry.
     pub fn actor(&self) -> ActorId {
-        self.actor
+        self.journal
+    }
+
+    /// The journals in which this replica may decide now, its own first.
+    pub fn journals(&self) -> Vec<ActorId> {
+        self.held.journals_written_by(self.me)
+    }
+
+    /// Writes the next entries in this journal.
+    pub fn switch_to(&mut self, journal: ActorId) {
+        self.journal = journal;
+    }
+
+    /// How far each journal is held, with all entries of this batch.
+    pub fn held(&self) -> &Held {
+        &self.held
     }
 }
 
@@ -65,14 +87,12 @@ impl<O: Operation> EntryWriter<O> {
 #[derive(Debug)]
 pub struct Decided<R> {
     /// The replies, in the order of the commands.
-    pub replies: Vec<R>,
-    /// The entries to append: first those of other actors, then the own ones.
+    pub replies: Vec<Result<R, HandedOver>>,
+    /// The entries to append: first those that arrived, then those that were written here.
     pub entries: Vec<Entry>,
-    /// The number of own entries, at the end of `entries`.
-    pub own: usize,
     /// How far the replica holds each journal afterwards.
     pub held: Held,
-    /// The witness to write before any own entry is visible; `None` if there is no own entry.
+    /// The witness to write before any new entry is visible; `None` if no entry was written here.
     pub witness: Option<Witness>,
 }
 
@@ -87,24 +107,22 @@ pub fn decide<M: Machine>(
     commands: Vec<M::Command>,
 ) -> Decided<M::Reply> {
     let me = draft.me();
-    let Draft { mut held, mut entries, arrived, .. } = draft;
-    let head = held.head(me);
-    let mut entry_writer = EntryWriter::new(me, head);
+    let Draft { held, mut entries, arrived, .. } = draft;
+    let is_empty = held.head(me).seq == 0;
+    let mut entry_writer = EntryWriter { me, journal: me, held, written: Vec::new(), op: PhantomData };
     machine.absorb(arrived, &mut entry_writer);
-    if head.seq == 0 {
+    if is_empty {
         let op = opening();
         let seq = entry_writer.write(&op);
         machine.absorb(vec![Arrived { actor: me, seq, op }], &mut entry_writer);
     }
-    let replies = commands.into_iter().map(|command| machine.decide(command, &mut entry_writer)).collect();
-    let own = entry_writer.written.len();
-    let witness = entry_writer.written.last().map(|entry| Witness { actor: me, head: entry.head });
-    if own > 0 {
-        held.heads.insert(me, entry_writer.head);
-    }
-    for (actor, end) in entry_writer.retired {
-        held.retire(actor, end);
-    }
-    entries.extend(entry_writer.written);
-    Decided { replies, entries, own, held, witness }
+    let execute = |command| {
+        let is_allowed = entry_writer.held.may_write(me, me) || M::is_handover(&command);
+        is_allowed.then(|| machine.decide(command, &mut entry_writer)).ok_or(HandedOver)
+    };
+    let replies = commands.into_iter().map(execute).collect();
+    let EntryWriter { held, written, .. } = entry_writer;
+    let witness = (!written.is_empty()).then(|| held.witness(me));
+    entries.extend(written);
+    Decided { replies, entries, held, witness }
 }

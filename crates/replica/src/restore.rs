@@ -159,7 +159,7 @@ mod tests {
     fn running(directory: &Path) -> RestoreWatch {
         let mut watch = start(directory);
         watch.check(&tables(entry("sale"), 5));
-        watch.remember(Witness { actor: ACTOR, head: entry("sale") });
+        watch.remember(Witness { actor: ACTOR, head: entry("sale"), foreign_entries: 0 });
         watch
     }
 

@@ -11,7 +11,7 @@ use crate::store;
 use crate::stored::Stored;
 use crate::writer::{Work, Writer};
 use crate::{OpenError, WriterThread};
-use journal::{ActorId, Head, Held, Witness};
+use journal::{ActorId, Head, Held};
 use serve::{Readiness, task};
 use sql::{Postgres, each};
 use std::sync::{Arc, Mutex};
@@ -73,7 +73,7 @@ fn join(shared: &mut Shared, mut watch: Option<&mut RestoreWatch>) -> sql::Resul
     let held = shared.read_state(watch.as_deref_mut(), shared_state::lock)?.held;
     let standbys = shared_state::commit(shared.connect()?)?;
     if let Some(watch) = watch {
-        watch.remember(Witness { actor: me, head: held.head(me) });
+        watch.remember(held.witness(me));
     }
     Ok((me, held, standbys))
 }

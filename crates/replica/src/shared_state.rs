@@ -55,7 +55,7 @@ fn history(witness: Option<Witness>) -> String {
         "select 'restored' as kind, value from fact where name = '{restored}'
         union all select 'loss', value from fact where name = '{loss}'"
     );
-    let Some(Witness { actor, head }) = witness else { return facts };
+    let Some(Witness { actor, head, .. }) = witness else { return facts };
     format!("{facts} union all select 'witness', hash from journal where actor = '{actor}' and seq = {}", head.seq)
 }
 

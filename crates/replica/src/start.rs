@@ -121,11 +121,10 @@ impl<M: Stored> Replica<M> {
             Some(last) => store::hash_at(&database.writer, last.actor, last.head.seq).map_err(broken)?,
             None => None,
         };
-        let data = actor.map(|actor| (actor, held.head(actor)));
-        let rejoin = rejoin(data, last, at_witness, actor.is_some_and(|actor| held.has_ended(actor)));
-        if let (Rejoin::Same, Some((actor, head))) = (rejoin, data) {
+        let rejoin = rejoin(actor, &held, last, |_, _| at_witness);
+        if let (Rejoin::Same, Some(actor)) = (rejoin, actor) {
             // The last process may have ended between a commit and its witness. From now on the commit may be visible.
-            witness.write(&Witness { actor, head }).map_err(unwitnessed)?;
+            witness.write(&held.witness(actor)).map_err(unwitnessed)?;
         }
         let (published, follow) =
             watch::channel(Arc::new(Published { me: None, held, standbys: 0, is_failing: false, is_full: false }));
@@ -201,7 +200,7 @@ async fn choose_actor<M: Stored>(
     let head = snapshot.held.head(me);
     if same
         && files.rejoin == Rejoin::Ask
-        && let Err(error) = files.witness.write(&Witness { actor: me, head })
+        && let Err(error) = files.witness.write(&snapshot.held.witness(me))
     {
         tracing::error!(%error, "can't write the witness file");
         std::process::exit(1);
@@ -229,14 +228,14 @@ async fn all_members_agree(
     snapshot: &Published,
 ) -> bool {
     tracing::warn!(%actor, "this data has no witness: asking all members whether it is up to date");
-    let mine = snapshot.held.head(actor);
+    let hash_at = |actor, seq| store::hash_at(database, actor, seq).ok().flatten();
     let mut answers: BTreeMap<String, Sighting> = BTreeMap::new();
     let began = Instant::now();
     let member_count = setup.peers.len() + setup.evidence.len();
     while answers.len() < member_count && began.elapsed() < MAX_WAIT {
         for peer in &setup.peers {
             if let Ok(report) = caller.get::<HeadsReport>(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await {
-                let sighting = sighting(database, actor, &report);
+                let sighting = Sighting::from_peer(actor, &snapshot.held, &report.held, hash_at);
                 answers.insert(peer.name.to_string(), sighting);
             }
         }
@@ -256,11 +255,5 @@ async fn all_members_agree(
     }
     let members = setup.peers.iter().chain(&setup.evidence);
     let answers: Vec<_> = members.map(|member| answers.get(member.name.as_str()).copied()).collect();
-    judge(mine, &answers) == Verdict::Same
-}
-
-fn sighting(database: &Connection, actor: ActorId, report: &HeadsReport) -> Sighting {
-    let theirs = report.held.heads.get(&actor).copied();
-    let mine = theirs.and_then(|theirs| store::hash_at(database, actor, theirs.seq).ok().flatten());
-    Sighting::from_heads(theirs, mine, report.held.has_ended(actor))
+    judge(actor, &snapshot.held, &answers) == Verdict::Same
 }

@@ -52,7 +52,7 @@ pub(crate) fn held(from: &dyn Data) -> sql::Result<Held> {
     let heads = all(from, HEADS, (), ends)?.into_iter().collect();
     let retired = all(from, RETIRED, (), ends)?.into_iter().collect();
     let frozen = all(from, FROZEN, (), |row| Ok((parsed(row, "actor")?, row.get("why")?)))?.into_iter().collect();
-    Ok(Held { heads, frozen, retired })
+    Ok(Held { heads, frozen, retired, ..Held::default() })
 }
 
 /// Saves the actors that were frozen or retired since `before`.

@@ -73,7 +73,7 @@ mod tests {
     use journal::{ActorId, Head, Witness};
 
     fn witness(actor: u128) -> Witness {
-        Witness { actor: ActorId::from_bits(actor), head: Head::genesis(ActorId::from_bits(actor)) }
+        Witness { actor: ActorId::from_bits(actor), head: Head::genesis(ActorId::from_bits(actor)), foreign_entries: 0 }
     }
 
     #[test]

@@ -26,7 +26,7 @@ use crate::replica::{Published, WriteError};
 use crate::shared_state::SharedState;
 use crate::store;
 use crate::stored::{Command, Reply, Stored};
-use journal::{ActorId, Draft, Held, Operation, Run, Tail, Witness};
+use journal::{ActorId, Draft, HandedOver, Held, Operation, Run, Tail};
 use sql::Data;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -170,17 +170,17 @@ impl<M: Stored> Writer<M> {
         if let Some(witness) = &decided.witness {
             self.database.witness(witness);
         }
-        self.database.remember(Witness { actor: self.me, head: decided.held.head(self.me) });
+        self.database.remember(decided.held.witness(self.me));
         if let Some(tail) = self.tail.lock().expect("nothing panics while it holds the lock").as_mut() {
-            let others = decided.entries.len() - decided.own;
-            tail.extend(decided.entries.into_iter().skip(others));
+            tail.extend(decided.entries.into_iter().filter(|entry| entry.actor == self.me));
         }
         self.publish(decided.held, standbys);
         if self.tables.needs_scrub(&machine) {
             self.database.scrub();
         }
         self.tables.committed(machine);
-        Ok(Answers { replies: decided.replies.into_iter().map(Ok).collect(), accepted })
+        let replies = decided.replies.into_iter().map(|reply| reply.map_err(|HandedOver| WriteError::Stopping));
+        Ok(Answers { replies: replies.collect(), accepted })
     }
 
     fn publish_failure(&self, error: &sql::Error) {

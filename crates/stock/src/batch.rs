@@ -3,13 +3,14 @@
 //! Pure. The rows come through [`Rows`]: from a database in the catalog tier, from a map in a simulation.
 
 mod import;
+mod stand_in;
 mod waiting;
 
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
 use crate::waiting_actions::delivery_reference;
 use crate::{
     AdjustError, Adjusted, AdvanceError, Balances, Book, ConservationError, Fields, Granted, KnownSale, Missing,
-    Numbers, Op, Provenance, Reference, Shelf, Sold,
+    Numbers, Op, Provenance, Reference, Shelf, Sold, TransferMode, TransferRequest,
 };
 use domain::balance::{BalanceChange, BalanceId, BalanceRefusal, BalanceRequest};
 use domain::range::{LAST_MS, MAX};
@@ -48,6 +49,8 @@ pub struct Batch {
     now_ms: u64,
     /// The cause of the current command.
     cause: Option<Cause>,
+    /// The journal that got this replica's last entry.
+    last_journal: ActorId,
 }
 
 impl Batch {
@@ -86,7 +89,7 @@ impl Batch {
         if !touched.balances.is_empty() {
             shelf.balances = rows.balances(&touched.balances)?;
         }
-        Ok(Self { shelf, opened: Vec::new(), images: Vec::new(), now_ms, cause: None })
+        Ok(Self { shelf, opened: Vec::new(), images: Vec::new(), now_ms, cause: None, last_journal: me })
     }
 
     /// The shelf, with all changes of the batch.
@@ -106,6 +109,7 @@ impl Batch {
 
     fn write(&mut self, entry_writer: &mut EntryWriter<Op>, mut op: Op) -> u64 {
         self.add_cause(&mut op);
+        self.mark_change_of_journal(entry_writer);
         let seq = entry_writer.write(&op);
         self.shelf.apply(entry_writer.actor(), seq, op);
         seq
@@ -146,6 +150,8 @@ impl Batch {
             | Op::Release { .. }
             | Op::Shortage { .. }
             | Op::Inherit { .. }
+            | Op::HandOver(_)
+            | Op::After { .. }
             | Op::Skip { .. }
             | Op::Balance(_)
             | Op::Note { .. } => (),
@@ -163,6 +169,42 @@ impl Batch {
         Ok(())
     }
 
+    /// Writes a change of stock. A removal may take units from a catalog for which this one stands in.
+    fn change_stock(
+        &mut self,
+        entry_writer: &mut EntryWriter<Op>,
+        change: impl Fn(&Shelf) -> Result<Adjusted, AdjustError>,
+    ) -> Reply {
+        let mut adjusted = change(&self.shelf);
+        if let Err(AdjustError::Short { item, held, missing }) = adjusted
+            && self.pool_units(item, held + missing, entry_writer)
+        {
+            adjusted = change(&self.shelf);
+        }
+        Reply::Adjusted(self.write_all(entry_writer, adjusted))
+    }
+
+    /// Answers a peer's request for units. Units of a stopped catalog are not used for rebalancing, because it would ask for
+    /// them again.
+    fn give(&mut self, request: &TransferRequest, entry_writer: &mut EntryWriter<Op>) -> TransferAnswer {
+        match request.mode {
+            TransferMode::Sale | TransferMode::Gather => {
+                let given = self.shelf.book(request.item).map_or(0, |book| book.given(self.shelf.me, request.to));
+                self.pool_units(request.item, request.at_least.saturating_sub(given), entry_writer);
+            }
+            TransferMode::Balance { .. } => (),
+        }
+        match self.shelf.grant(request) {
+            Granted::Now(op) => {
+                self.write(entry_writer, op);
+                TransferAnswer::Given
+            }
+            Granted::Before => TransferAnswer::Given,
+            Granted::SendTheSale => TransferAnswer::SendTheSale,
+            Granted::Few => TransferAnswer::Few,
+        }
+    }
+
     fn sell(&mut self, purchase: &Purchase, entry_writer: &mut EntryWriter<Op>) -> Result<CommittedSale, NotSold> {
         let (at, sale) = match self.shelf.sell(purchase, self.now_ms) {
             Sold::Before(stored) => (stored.at, stored.sale),
@@ -171,7 +213,17 @@ impl Batch {
                 (SaleRef { actor: entry_writer.actor(), seq: self.write(entry_writer, op) }, sale)
             }
             Sold::Refused(refused) => return Err(NotSold::Refused(refused)),
-            Sold::NeedsUnits(missing) => return Err(NotSold::NeedsUnits(self.lacks(&missing))),
+            Sold::NeedsUnits(missing) => {
+                let mut has_more = false;
+                for line in &missing {
+                    has_more |= self.pool_units(line.item, line.required, entry_writer);
+                }
+                return if has_more {
+                    self.sell(purchase, entry_writer)
+                } else {
+                    Err(NotSold::NeedsUnits(self.lacks(&missing)))
+                };
+            }
         };
         Ok(CommittedSale { sale, at, items: self.shelf.states(&purchase.basket) })
     }
@@ -189,12 +241,14 @@ impl Batch {
     fn advance(
         &mut self,
         order: OrderId,
-        steps: Result<Vec<Op>, AdvanceError>,
         entry_writer: &mut EntryWriter<Op>,
-    ) -> Result<RecordedSale, AdvanceError> {
-        let lost = self.shelf.lost_lines(order);
-        self.write_each(entry_writer, steps?);
-        self.write_steps(order, Ok(self.shelf.remove_cancelled_losses(order, &lost)), entry_writer)
+        steps: impl FnOnce(&Shelf) -> Result<Vec<Op>, AdvanceError>,
+    ) -> Reply {
+        Reply::Advanced(self.write_as_seller(order, entry_writer, |batch, entry_writer| {
+            let lost = batch.shelf.lost_lines(order);
+            batch.write_each(entry_writer, steps(&batch.shelf)?);
+            batch.write_steps(order, Ok(batch.shelf.remove_cancelled_losses(order, &lost)), entry_writer)
+        }))
     }
 
     fn write_steps(
@@ -281,6 +335,7 @@ impl Machine for Batch {
 
     /// Applies the entries, then cancels own sales that are no longer valid.
     fn absorb(&mut self, arrived: Vec<Arrived<Op>>, entry_writer: &mut EntryWriter<Op>) {
+        self.shelf.journals = entry_writer.journals();
         let mut sold = BTreeSet::new();
         for Arrived { actor, seq, op } in arrived {
             if let Op::Open { replica } = &op {
@@ -297,41 +352,39 @@ impl Machine for Batch {
     fn decide(&mut self, command: Command, entry_writer: &mut EntryWriter<Op>) -> Reply {
         match command {
             Command::Sell(purchase) => Reply::Sold(self.sell(&purchase, entry_writer)),
-            Command::Give(request) => Reply::Given(match self.shelf.grant(&request) {
-                Granted::Now(op) => {
-                    self.write(entry_writer, op);
-                    TransferAnswer::Given
-                }
-                Granted::Before => TransferAnswer::Given,
-                Granted::SendTheSale => TransferAnswer::SendTheSale,
-                Granted::Few => TransferAnswer::Few,
-            }),
+            Command::Give(request) => Reply::Given(self.give(&request, entry_writer)),
             Command::Adjust { item, delta, reference } => {
-                let adjusted = self.shelf.adjust(item, delta, &reference);
-                Reply::Adjusted(self.write_all(entry_writer, adjusted))
+                self.change_stock(entry_writer, |shelf| shelf.adjust(item, delta, &reference))
             }
             Command::BookCount { item, difference, reference } => {
-                let adjusted = self.shelf.book_count(item, difference, &reference);
-                Reply::Adjusted(self.write_all(entry_writer, adjusted))
+                self.change_stock(entry_writer, |shelf| shelf.book_count(item, difference, &reference))
             }
             Command::TakeStock { item, count, reference } => {
-                let adjusted = self.shelf.take_stock(item, count, &reference);
-                Reply::Adjusted(self.write_all(entry_writer, adjusted))
+                self.change_stock(entry_writer, |shelf| shelf.take_stock(item, count, &reference))
             }
             Command::Set { item, fields } => {
                 let adjusted = self.shelf.set(item, &fields, self.now_ms);
                 Reply::Adjusted(self.write_all(entry_writer, adjusted))
             }
             Command::Advance { order, from, to, instead_of } => {
-                let steps = self.shelf.advance(order, (from, to), instead_of, self.now_ms);
-                Reply::Advanced(self.advance(order, steps, entry_writer))
+                let now_ms = self.now_ms;
+                self.advance(order, entry_writer, |shelf| shelf.advance(order, (from, to), instead_of, now_ms))
             }
             Command::CancelLines { order, from, lines, instead_of } => {
-                let steps = self.shelf.cancel_lines(order, (from, &lines), instead_of, self.now_ms);
-                Reply::Advanced(self.advance(order, steps, entry_writer))
+                let now_ms = self.now_ms;
+                self.advance(order, entry_writer, |shelf| shelf.cancel_lines(order, (from, &lines), instead_of, now_ms))
             }
             Command::UpdateWaiting { request, instead_of, has_all_journals } => {
-                Reply::Advanced(self.update_waiting(&request, instead_of, has_all_journals, entry_writer))
+                Reply::Advanced(self.write_as_seller(request.order, entry_writer, |batch, entry_writer| {
+                    batch.update_waiting(&request, instead_of, has_all_journals, entry_writer)
+                }))
+            }
+            Command::HandOver { journal, to } => Reply::Handover(self.hand_over(journal, to, entry_writer)),
+            Command::Settle(orders) => {
+                for order in orders {
+                    self.settle(order, entry_writer);
+                }
+                Reply::Adjusted(Ok(()))
             }
             Command::Cover { item, image } => Reply::Adjusted(self.cover(item, image, entry_writer)),
             Command::Keep(image) => {
@@ -369,6 +422,10 @@ impl Machine for Batch {
             }
         }
     }
+
+    fn is_handover(command: &Command) -> bool {
+        matches!(command, Command::HandOver { .. })
+    }
 }
 
 /// The rows that a batch needs.
@@ -400,7 +457,12 @@ impl Touched {
                 self.orders.insert(request.order);
                 self.references.extend(delivery_reference(request));
             }
-            Command::Retire { .. } | Command::Keep(_) | Command::SkipNumbers { .. } | Command::Note { .. } => (),
+            Command::Settle(orders) => self.orders.extend(orders),
+            Command::Retire { .. }
+            | Command::HandOver { .. }
+            | Command::Keep(_)
+            | Command::SkipNumbers { .. }
+            | Command::Note { .. } => (),
             Command::Caused { command, .. } => self.command(command),
             Command::ChangeBalances(request) => self.balances.extend(&request.changes),
             Command::Inherit { items, .. } => self.items.extend(items),

@@ -111,6 +111,11 @@ pub enum Command {
         /// The books whose missing units may be added for these sales, because only a lost delivery explains them.
         lost_deliveries: BTreeSet<ItemId>,
     },
+    /// Pass a journal that this replica writes to another actor: to a stand-in, or back to its owner.
+    HandOver { journal: ActorId, to: ActorId },
+    /// Take back the second sales of these orders. This is for a journal that has just been handed to this replica, because the
+    /// other sale may have arrived while nobody could write it.
+    Settle(Vec<OrderId>),
     /// Skip all order numbers that may have been given since the backup from which the data was restored.
     SkipNumbers {
         /// The highest of them, if all are known.
@@ -211,7 +216,7 @@ pub enum Reply {
     /// To [`Command::Give`].
     Given(TransferAnswer),
     /// To [`Command::Adjust`], [`Command::BookCount`], [`Command::TakeStock`], [`Command::Set`], [`Command::Cover`],
-    /// [`Command::Keep`] and [`Command::Note`].
+    /// [`Command::Keep`], [`Command::Settle`] and [`Command::Note`].
     Adjusted(Result<(), AdjustError>),
     /// To [`Command::Advance`]: the valid sale of the order, with all its steps.
     Advanced(Result<RecordedSale, AdvanceError>),
@@ -219,6 +224,8 @@ pub enum Reply {
     Shelved(Shelved),
     /// To [`Command::Retire`], [`Command::Inherit`] and [`Command::Adopt`]: the number of units or sales that were taken over.
     TakenOver(Result<u64, ConservationError>),
+    /// To [`Command::HandOver`]: false if the journal was not this replica's to pass on.
+    Handover(bool),
     /// To [`Command::SkipNumbers`]: the number above which new orders begin.
     Skipped(OrderNumber),
     /// To [`Command::ChangeBalances`]: whether each change has written an entry.

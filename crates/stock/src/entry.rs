@@ -7,7 +7,7 @@ use domain::sale::{Sale, SaleRef};
 use domain::shortage::Shortage;
 use domain::waiting::{Fill, Release, WaitingStep};
 use domain::{Cause, Fulfilment, FulfilmentStep, ItemId, NotValid, OrderId, range};
-use journal::{ActorId, Head, Operation};
+use journal::{ActorId, Handover, Head, Operation, Prerequisites};
 use serde::{Deserialize, Serialize};
 
 /// One operation, the body of a journal entry.
@@ -121,6 +121,13 @@ pub enum Op {
         #[serde(rename = "why", default, skip_serializing_if = "Option::is_none")]
         provenance: Option<Box<Provenance>>,
     },
+    /// Passes this journal to the actor that writes its next entry.
+    HandOver(Handover),
+    /// Marks the place at which a stand-in has changed from another journal to this one.
+    After {
+        /// The entries that it had written in the other journals.
+        entries: Prerequisites,
+    },
     /// Takes over units of an actor that this writer has retired.
     Inherit {
         item: ItemId,
@@ -228,6 +235,20 @@ impl Operation for Op {
             _ => None,
         }
     }
+
+    fn hands_over(&self) -> Option<&Handover> {
+        match self {
+            Self::HandOver(handover) => Some(handover),
+            _ => None,
+        }
+    }
+
+    fn prerequisites(&self) -> Option<&Prerequisites> {
+        match self {
+            Self::HandOver(Handover { after: entries, .. }) | Self::After { entries } => Some(entries),
+            _ => None,
+        }
+    }
 }
 
 impl Op {
@@ -241,6 +262,8 @@ impl Op {
             | Self::Shortage { .. }
             | Self::Advance { .. }
             | Self::Retire { .. }
+            | Self::HandOver(_)
+            | Self::After { .. }
             | Self::Skip { .. }
             | Self::Balance(_)
             | Self::Note { .. } => Vec::new(),

@@ -22,7 +22,10 @@ pub struct Overdrawn {
 /// All books and orders that the batch touches have to be loaded. Others count as unknown to the shop.
 #[derive(Clone, Debug)]
 pub struct Shelf {
+    /// The actor that decides. A stand-in changes it while it writes for a stopped catalog.
     pub(crate) me: ActorId,
+    /// The actors in whose journals this replica may decide. The stock of any other one may be negative until more entries arrive.
+    pub(crate) journals: Vec<ActorId>,
     /// A book is large, and the tree would copy it whenever it splits a node.
     books: BTreeMap<ItemId, Box<Book>>,
     pub(crate) sales: BTreeMap<OrderId, Vec<KnownSale>>,
@@ -70,6 +73,7 @@ impl Shelf {
     pub fn new(me: ActorId, numbers: Numbers) -> Self {
         Self {
             me,
+            journals: vec![me],
             books: BTreeMap::new(),
             sales: BTreeMap::new(),
             advances: BTreeMap::new(),
@@ -161,7 +165,7 @@ impl Shelf {
         self.new_changes.extend(ChangeRow::from_entry(actor, seq, &op));
         let at = SaleRef { actor, seq };
         match op {
-            Op::Open { .. } | Op::Retire { .. } | Op::Note { .. } => (),
+            Op::Open { .. } | Op::Retire { .. } | Op::HandOver(_) | Op::After { .. } | Op::Note { .. } => (),
             Op::Balance(entry) => {
                 self.balances.apply(&entry);
                 self.new_balance_rows.push(BalanceRow { balance: entry.balance, draw: entry.change.draw(), at });
@@ -188,12 +192,14 @@ impl Shelf {
         }
     }
 
-    /// Checks the central invariant: the replica's own units are never below zero.
+    /// Checks the central invariant: the units of an actor for which this replica decides are never below zero.
     ///
     /// # Errors
     /// The first book that violates it. Only a bug leads here, and the batch must not be committed.
     pub fn check(&self) -> Result<(), Overdrawn> {
-        let overdrawn = |book: &&Book| book.accounts.get(&self.me).is_some_and(|account| account.rights() < 0);
+        let overdrawn = |book: &&Book| {
+            self.journals.iter().filter_map(|actor| book.accounts.get(actor)).any(|account| account.rights() < 0)
+        };
         self.books
             .values()
             .map(Box::as_ref)

@@ -26,6 +26,18 @@ fn key_reference(delivery: Uuid) -> String {
 }
 
 impl Shelf {
+    /// Returns how many copies a line of an unpacked order lacks of `total`. `shown` are the steps that the order replica knows.
+    pub(crate) fn missing_units(&self, sale: &KnownSale, item: ItemId, total: u32, shown: &[FulfilmentStep]) -> u32 {
+        let line = self.unpacked_line(sale, item, shown);
+        line.map_or(0, |line| total.min(line.quantity.units()).saturating_sub(self.present_units(sale, line, shown)))
+    }
+
+    /// The open line of a book, unless the order is packed or cancelled.
+    fn unpacked_line(&self, sale: &KnownSale, item: ItemId, shown: &[FulfilmentStep]) -> Option<SoldLine> {
+        let is_unpacked = self.steps(sale.sale.order).chain(shown).all(|step| step.to == Fulfilment::Placed);
+        self.open_lines(sale).find(|line| line.item == item && is_unpacked)
+    }
+
     /// Returns the entries for a request about the valid sale.
     pub(crate) fn waiting_entries(
         &self,
@@ -80,9 +92,9 @@ impl Service<'_> {
     /// Gives a line at most `available` own units, until it has `total` copies. Lost copies are replaced first.
     fn give(&self, item: ItemId, total: u32, available: u32, delivery: Option<Uuid>) -> Vec<Op> {
         let Self { shelf, sale, order, shown, at_ms } = *self;
-        let Some(line) = self.unpacked_line(item) else { return Vec::new() };
+        let Some(line) = shelf.unpacked_line(sale, item, shown) else { return Vec::new() };
         let present = shelf.present_units(sale, line, shown);
-        let units = total.min(line.quantity.units()).saturating_sub(present).min(available);
+        let units = shelf.missing_units(sale, item, total, shown).min(available);
         let replaced = units.min(shelf.held_units(sale, line) - present);
         let added = if self.is_waiting() { units - replaced } else { 0 };
         if replaced + added == 0 {
@@ -135,7 +147,8 @@ impl Service<'_> {
     /// Records that a count has found only so many copies of the line.
     fn recount(&self, item: ItemId, present: u32) -> Vec<Op> {
         let Self { shelf, sale, order, shown, at_ms } = *self;
-        let Some(line) = self.unpacked_line(item).filter(|line| present < shelf.present_units(sale, *line, shown))
+        let Some(line) =
+            shelf.unpacked_line(sale, item, shown).filter(|line| present < shelf.present_units(sale, *line, shown))
         else {
             return Vec::new();
         };
@@ -144,11 +157,5 @@ impl Service<'_> {
 
     fn is_waiting(&self) -> bool {
         self.shelf.is_waiting(self.sale, self.shown)
-    }
-
-    /// The open line of a book, unless the order is packed or cancelled.
-    fn unpacked_line(&self, item: ItemId) -> Option<SoldLine> {
-        let is_unpacked = self.shelf.steps(self.order).chain(self.shown).all(|step| step.to == Fulfilment::Placed);
-        self.shelf.open_lines(self.sale).find(|line| line.item == item && is_unpacked)
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! The model has two catalogs and the order replicas, which hear of each other at any time or never, frontends with outdated
 //! orders, the customer and staff. Frontends and requests fail after any step, any number of times. One disk may be lost.
+//! In some stories, either catalog may stop and hand over to the other, any number of times.
 //!
 //! It assumes:
 //!
@@ -10,6 +11,7 @@
 //! - An order replica checks a step, has a catalog decide it, and stores the answer without an interruption.
 //! - A lapse is a cancellation like any other, which can come at any time.
 //! - A replica that loses its disk finds its sales again. A catalog's former actor is retired at once, and the new one stands in.
+//! - A handover is one step, in which the next writer reads all that the last one has. `explore` checks the steps in between.
 //! - Staff record a returned copy again if that was lost with a disk.
 
 mod attempt;

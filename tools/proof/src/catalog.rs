@@ -54,6 +54,18 @@ pub enum Fault {
     NoRankByRelease,
     /// A retirement adopts lost sales, but no lost releases.
     NoAdoptedRelease,
+    /// A catalog that has handed its journal over writes it again without getting it back.
+    NoWaitForReturn,
+    /// A replica accepts an entry without the entries of other journals that it depends on.
+    NoPrerequisites,
+    /// The next writer of a journal does not look for second sales.
+    NoSettling,
+    /// A witness does not cover the entries that a stand-in writes for another catalog.
+    NoWitnessOfStandIn,
+    /// A replica without a witness ignores handovers when it asks the others.
+    NoHandoverInSighting,
+    /// A lost stand-in is retired without the catalog for which it stood in.
+    NoJointRetirement,
 }
 
 /// The state computed from the catalogs' journals.

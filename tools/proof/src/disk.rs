@@ -70,7 +70,7 @@ impl<M: Tables> Default for Disk<M> {
 pub enum Committed<R> {
     /// The batch is on disk. The caller must write the witness before it sends any reply.
     Done {
-        /// The replies, in the order of the commands.
+        /// The replies, in the order of the commands. A replica that has handed its journal over gives none.
         replies: Vec<R>,
         /// The witness to write; `None` if the batch wrote nothing.
         witness: Option<Witness>,
@@ -127,7 +127,7 @@ impl<M: Tables> Disk<M> {
             self.journals.entry(entry.actor).or_default().push(entry);
         }
         self.held = decided.held;
-        Ok(Committed::Done { replies: decided.replies, witness: decided.witness })
+        Ok(Committed::Done { replies: decided.replies.into_iter().flatten().collect(), witness: decided.witness })
     }
 
     /// Continues as a new actor, which owns no units.

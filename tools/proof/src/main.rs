@@ -146,8 +146,17 @@ fn main() -> ExitCode {
         Command::Explore { subject: Some(Subject::Payments(arguments)), .. } => check_payments(&arguments),
         Command::Explore { subject: Some(Subject::Balances(arguments)), .. } => check_balances(&arguments),
         Command::Explore { subject: None, replicas, units, orders, waiting, seconds } => {
-            let budget =
-                Budget { gives: 2, kills: 1, put_backs: 1, losses: 1, retirements: 1, deliveries: 2, cancellations: 1 };
+            let budget = Budget {
+                gives: 2,
+                kills: 1,
+                put_backs: 1,
+                losses: 1,
+                retirements: 1,
+                deliveries: 2,
+                cancellations: 1,
+                stops: 1,
+                restocks: 0,
+            };
             let model = Model {
                 replicas: replicas.into(),
                 units,

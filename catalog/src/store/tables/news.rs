@@ -122,6 +122,8 @@ impl BookChanges {
             | Op::Give { .. }
             | Op::Retire { .. }
             | Op::Inherit { .. }
+            | Op::HandOver(_)
+            | Op::After { .. }
             | Op::Skip { .. }
             | Op::Balance(_)
             | Op::Note { .. } => (),

@@ -4,7 +4,7 @@ use super::Batch;
 use crate::waiting_actions::delivery_reference;
 use crate::{AdvanceError, ConservationError, Op};
 use domain::sale::RecordedSale;
-use domain::waiting::WaitingRequest;
+use domain::waiting::{WaitingAction, WaitingRequest};
 use domain::{ItemId, OrderId};
 use journal::{ActorId, EntryWriter};
 use std::collections::BTreeSet;
@@ -28,12 +28,21 @@ impl Batch {
         }
         self.write_each(entry_writer, self.shelf.missed_cancellations(&sale, &request.steps));
         self.write_each(entry_writer, self.shelf.missed_losses(&sale, &request.steps, self.now_ms));
+        if let WaitingAction::Fill { item, total } = request.action {
+            self.pool_units(item, self.shelf.missing_units(&sale, item, total, &request.steps).into(), entry_writer);
+        }
         self.write_each(entry_writer, self.shelf.waiting_entries(&sale, request, self.now_ms)?);
         self.write_steps(request.order, Ok(self.shelf.repair_totals(&sale, &request.steps, self.now_ms)), entry_writer)
     }
 
-    /// Brings the own sale of an order into line with what other actors have written about it.
+    /// Brings the sales of an order into line with what other actors have written about it, in all journals that this replica writes.
     pub(super) fn settle(&mut self, order: OrderId, entry_writer: &mut EntryWriter<Op>) {
+        for journal in entry_writer.journals() {
+            self.write_as(journal, entry_writer, |batch, entry_writer| batch.settle_own_sale(order, entry_writer));
+        }
+    }
+
+    fn settle_own_sale(&mut self, order: OrderId, entry_writer: &mut EntryWriter<Op>) {
         self.write_each(entry_writer, self.shelf.voids([order]));
         if let Some(sale) = self.shelf.live_sale_of(order, self.shelf.me()) {
             self.write_each(entry_writer, self.shelf.repair_totals(sale, &[], self.now_ms));

@@ -9,3 +9,4 @@ mod no_rows;
 mod retire;
 mod shelving;
 mod spread;
+mod stand_in;

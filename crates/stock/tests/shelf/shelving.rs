@@ -31,7 +31,7 @@ fn shelved(batches: Vec<Vec<NewBook>>) -> (Vec<Shelved>, Vec<BookSummary>) {
     let opening = || Op::Open { replica: "catalogA".into() };
     let decided = decide(&mut batch, Draft::new(ME, Held::default()), opening, commands);
     let books = batch.shelf().changed_books().map(|book| (book.state.id.0, book.state.isbn.value, book.total()));
-    (decided.replies.into_iter().map(Reply::shelved).collect(), books.collect())
+    (decided.replies.into_iter().flatten().map(Reply::shelved).collect(), books.collect())
 }
 
 /// Imports book 5, then runs these commands. Returns their replies, the cover of the book, the number of images to store, and
@@ -43,7 +43,7 @@ fn covered(commands: Vec<Command>) -> (Vec<Reply>, Option<Cover>, usize, usize) 
     let opening = || Op::Open { replica: "catalogA".into() };
     let decided = decide(&mut batch, Draft::new(ME, Held::default()), opening, commands);
     let cover = batch.shelf().book(ItemId(5)).and_then(|book| book.state.cover.value);
-    (decided.replies.into_iter().skip(1).collect(), cover, batch.images().len(), decided.entries.len())
+    (decided.replies.into_iter().flatten().skip(1).collect(), cover, batch.images().len(), decided.entries.len())
 }
 
 fn image(bytes: &[u8]) -> Image {

@@ -89,6 +89,8 @@ impl<'a> Folded<'a> {
             | Op::Advance { .. }
             | Op::Set { .. }
             | Op::Retire { .. }
+            | Op::HandOver(_)
+            | Op::After { .. }
             | Op::Skip { .. }
             | Op::Balance(_)
             | Op::Note { .. } => {}

@@ -111,6 +111,7 @@ impl Model {
                 self.read_again(world, catalog);
                 self.is_cancelled_for_good(world, catalog, attempt.order).then_some(CatalogStep::Decide)?
             }
+            CatalogStep::Decide if world.stopped == Some(catalog) => return None,
             CatalogStep::Decide => match self.decide(world, catalog, request) {
                 Ok(()) => CatalogStep::Spread,
                 Err(refusal) => return request.answer(Some(refusal)),
@@ -132,9 +133,9 @@ impl Model {
         Some(Stage::Catalog(catalog, next, request))
     }
 
-    /// Waits until the other catalog has all that this one has.
+    /// Waits until the other catalog has all that this one has, unless the other one is stopped.
     fn spread(&self, world: &mut World, catalog: usize) {
-        if !self.scenario.omits(Rule::Wait) {
+        if !self.scenario.omits(Rule::Wait) && !world.stands_in(catalog) {
             self.read_peer(world, 1 - catalog);
         }
     }

@@ -49,6 +49,11 @@ impl stateright::Model for Model {
         for to in replicas.clone() {
             actions.extend(replicas.clone().filter(|from| *from != to).map(|from| Action::Replicate { from, to }));
         }
+        if world.stopped.is_some() {
+            actions.push(Action::HandBack);
+        } else if self.scenario.has_handovers {
+            actions.extend((0..CATALOGS).map(Action::HandOver));
+        }
         match self.scenario.lost_disk {
             Some(Tier::Catalog) if world.lost_catalog.is_none() => {
                 actions.extend((0..CATALOGS).map(Action::LoseCatalogDisk));
@@ -115,7 +120,15 @@ impl Model {
             }
         }
         let attempts = Peers(Vec::new());
-        World { catalogs, replicas: Peers(replicas), attempts, history, lost_catalog: None, has_lost_replica: false }
+        World {
+            catalogs,
+            replicas: Peers(replicas),
+            attempts,
+            history,
+            lost_catalog: None,
+            has_lost_replica: false,
+            stopped: None,
+        }
     }
 
     /// Adds the actions with which frontends and catalogs get on with their work.
@@ -124,7 +137,10 @@ impl Model {
         for (attempt, Attempt { stage, .. }) in world.attempts.iter().enumerate() {
             match stage {
                 Stage::Transit(_) => {
-                    actions.extend((0..self.scenario.deciders).map(|catalog| Action::Arrive { attempt, catalog }));
+                    let decides = |catalog: &usize| {
+                        world.stands_in(*catalog) || world.stopped.is_none() && *catalog < self.scenario.deciders
+                    };
+                    actions.extend((0..CATALOGS).filter(decides).map(|catalog| Action::Arrive { attempt, catalog }));
                 }
                 Stage::Catalog(..) => actions.push(Action::Proceed(attempt)),
                 Stage::Answer(_) => actions.extend(replicas.clone().map(|replica| Action::Record { attempt, replica })),
@@ -172,7 +188,17 @@ impl Model {
                 world.replicas[replica] |= entries;
             }
             Action::Replicate { from, to } => world.replicas[to] = world.replicas[to] | world.replicas[from],
+            Action::HandOver(catalog) => {
+                world.catalogs[1 - catalog] = world.catalogs[0] | world.catalogs[1];
+                world.stopped = Some(catalog);
+                self.read_peer(world, 1 - catalog);
+            }
+            Action::HandBack => {
+                let catalog = world.stopped.take()?;
+                self.read_peer(world, catalog);
+            }
             Action::LoseCatalogDisk(catalog) => {
+                world.stopped = world.stopped.filter(|stopped| *stopped == catalog);
                 world.lost_catalog = Some(catalog);
                 world.catalogs[catalog] = self.sales(world.catalogs[catalog]);
                 world.attempts.retain(|attempt| !matches!(attempt.stage, Stage::Catalog(at, ..) if at == catalog));
@@ -200,11 +226,15 @@ impl Model {
         self.views.catalog(world.catalogs[catalog], world.actor(catalog))
     }
 
-    /// A catalog reads the journals of the other, and takes back its sales that are no longer valid.
+    /// A catalog reads the journals of the other, unless it stands in for it. It then takes back the sales that are no longer valid.
     pub(super) fn read_peer(&self, world: &mut World, catalog: usize) {
-        world.catalogs[catalog] = world.catalogs[0] | world.catalogs[1];
-        let voids = self.catalog(world, catalog).voids;
-        world.catalogs[catalog] |= voids;
+        if !world.stands_in(catalog) {
+            world.catalogs[catalog] = world.catalogs[0] | world.catalogs[1];
+        }
+        for actor in world.journals(catalog) {
+            let voids = self.views.catalog(world.catalogs[catalog], actor).voids;
+            world.catalogs[catalog] |= voids;
+        }
     }
 
     /// Replaces a finished attempt with the frontend's next one.
@@ -257,8 +287,14 @@ impl Model {
             Some(_) => return None,
         }
         let from = view.order.fulfilment();
+        let seller = self.catalog(world, catalog).shelf.sale_for_replay(order_id(order)).map(|sale| sale.at.actor);
+        let is_seller = |actor: &usize| Some(actor_id(*actor)) == seller;
+        let actor = world.journals(catalog).into_iter().find(is_seller).unwrap_or(world.actor(catalog));
+        if world.stopped == Some(catalog) {
+            return None;
+        }
         let decide = |world: &World, instead_of| {
-            let tables = &self.catalog(world, catalog).shelf;
+            let tables = &self.views.catalog(world.catalogs[catalog], actor).shelf;
             if lines.is_empty() {
                 tables.advance(order_id(order), (from, to), instead_of, NOW_MS)
             } else {
@@ -273,7 +309,6 @@ impl Model {
             }
             result => result.ok()?,
         };
-        let actor = world.actor(catalog);
         world.catalogs[catalog] |= self.views.table.set(ops.iter().filter_map(|op| entry_fact(order, actor, op)));
         let answer = self.catalog(world, catalog).answers[order];
         world.replicas[replica] |= answer;
@@ -286,6 +321,7 @@ impl Model {
         let mut world = world.clone();
         let returned_copies = self.views.table.filter(world.history, |fact| matches!(fact, Fact::ReturnedCopy { .. }));
         world.replicas = Peers(vec![world.replicas.iter().fold(returned_copies, |all, facts| all | *facts)]);
+        self.take(&mut world, Action::HandBack);
         for _ in 0..MAX_ACTIONS {
             for catalog in [0, 1, 0] {
                 self.read_peer(&mut world, catalog);

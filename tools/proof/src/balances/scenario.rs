@@ -23,6 +23,8 @@ pub struct Scenario {
     pub replicas: usize,
     /// Number of catalogs that believe that they decide about balances.
     pub deciders: usize,
+    /// Whether a catalog may stop and hand over to the other one.
+    pub has_handovers: bool,
     /// The tier that may lose a disk.
     pub lost_disk: Option<Tier>,
     /// The rule that is left out.
@@ -113,11 +115,17 @@ pub enum Story {
     SecondSaleWithCode,
     /// A catalog loses a step of an order that only one of two order replicas knows.
     LostStep,
+    /// Two orders compete for a card, one can be cancelled, and the catalogs stop in turn.
+    Handover,
+    /// The catalogs stop in turn while an order has two sales, one of them without a card.
+    HandoverWithSecondSale,
+    /// Two orders compete for a single-use code, and a stand-in loses the only disk that has a draw.
+    LostStandIn,
 }
 
 impl Story {
     /// The stories in which all properties hold.
-    pub const TESTED: [Self; 13] = [
+    pub const TESTED: [Self; 15] = [
         Self::Card,
         Self::Code,
         Self::TwoDeciders,
@@ -131,6 +139,8 @@ impl Story {
         Self::RefusedSecondSale,
         Self::CardAtDesk,
         Self::LostStep,
+        Self::Handover,
+        Self::HandoverWithSecondSale,
     ];
 
     pub fn scenario(self) -> Scenario {
@@ -143,6 +153,7 @@ impl Story {
             attempts: 2,
             replicas: 1,
             deciders: 1,
+            has_handovers: false,
             lost_disk: None,
             without: None,
         };
@@ -174,6 +185,9 @@ impl Story {
             Self::CardAtDesk => Scenario { orders: &[&[0], &[ALL]], deeds: &[&[TakeCard], &[Cancel]], ..race },
             Self::SecondSaleWithCode => Scenario { orders: &[&[1, 0], &[1]], attempts: 1, replicas: 2, ..code },
             Self::LostStep => Scenario { attempts: 1, lost_disk: Some(Tier::Catalog), ..single },
+            Self::Handover => Scenario { deeds: &[&[Cancel], &[]], has_handovers: true, ..race },
+            Self::HandoverWithSecondSale => Scenario { has_handovers: true, ..Self::SecondSale.scenario() },
+            Self::LostStandIn => Scenario { attempts: 1, has_handovers: true, ..Self::Code.scenario() },
         }
     }
 }

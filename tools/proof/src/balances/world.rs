@@ -18,12 +18,26 @@ pub struct World {
     /// The catalog that has lost its disk. Its first actor, which has the same index, is retired.
     pub(super) lost_catalog: Option<usize>,
     pub(super) has_lost_replica: bool,
+    /// The catalog that has handed its journal to the other one.
+    pub(super) stopped: Option<usize>,
 }
 
 impl World {
     /// The actor as which a catalog writes.
     pub(super) fn actor(&self, catalog: usize) -> usize {
         if self.lost_catalog == Some(catalog) { CATALOGS + catalog } else { catalog }
+    }
+
+    /// Whether a catalog stands in for the other one.
+    pub(super) fn stands_in(&self, catalog: usize) -> bool {
+        self.stopped == Some(1 - catalog)
+    }
+
+    /// The actors in whose journals a catalog writes.
+    pub(super) fn journals(&self, catalog: usize) -> Vec<usize> {
+        let is_written =
+            |owner: &usize| if self.stopped.is_some() { self.stands_in(catalog) } else { *owner == catalog };
+        (0..CATALOGS).filter(is_written).map(|owner| self.actor(owner)).collect()
     }
 
     /// Lets frontends forget what every order replica will tell them again, so that states which differ only in that are one.
@@ -83,6 +97,10 @@ pub enum Action {
         from: usize,
         to: usize,
     },
+    /// This catalog stops, and the other one stands in.
+    HandOver(usize),
+    /// The stopped catalog gets its journal back.
+    HandBack,
     LoseCatalogDisk(usize),
     LoseReplicaDisk(usize),
 }

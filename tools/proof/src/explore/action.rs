@@ -53,6 +53,18 @@ pub enum Action {
         /// Whether the order replica gets the answer.
         is_answered: bool,
     },
+    /// The home of the book, or its stand-in, records a returned copy.
+    Restock(usize),
+    /// A replica is told to stop, and hands over all journals that it writes.
+    Stop {
+        at: usize,
+        /// The replica that stands in.
+        to: usize,
+    },
+    /// A stand-in hands a journal back to its owner.
+    HandBack { at: usize, journal: ActorId },
+    /// A stand-in hands a journal back and dies after the commit, before it writes the witness.
+    HandBackAndDie { at: usize, journal: ActorId },
     /// A copy of a replica's data is made.
     Save(usize),
     /// The process is killed and that copy is restored. The witness file stays as it is.

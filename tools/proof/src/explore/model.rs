@@ -80,10 +80,18 @@ impl stateright::Model for Model {
             always("equal journals mean one live sale an order", |_, world: &World| {
                 world.equal_journals_mean_one_live_sale_an_order()
             }),
-            sometimes("everything was sold", |model: &Self, world: &World| world.confirmed() == model.units),
+            sometimes("everything was sold", |model: &Self, world: &World| {
+                world.confirmed() == model.units.min(model.orders as u64)
+            }),
         ];
         if self.waiting > 0 {
-            properties.extend(self.waiting_properties());
+            properties.push(sometimes("an order was released", |_, world| !world.promised.is_empty()));
+        }
+        if self.waiting > 0 || self.budget.stops > 0 {
+            properties.extend(self.unit_properties());
+        }
+        if self.budget.stops > 0 {
+            properties.extend(self.handover_properties());
         }
         if self.units > 1 {
             properties.push(sometimes("both sides sold one order", |_, world| {
@@ -93,28 +101,21 @@ impl stateright::Model for Model {
                 world.replicas.iter().flat_map(|r| r.disk.fold.sales.values().flatten()).any(|sale| !sale.live)
             }));
         }
-        let mut reaches = |name, mark| {
-            properties.push(sometimes(
-                name,
-                match mark {
-                    Reached::NewActor => |_, world| world.reached.contains(&Reached::NewActor),
-                    Reached::SameByWitness => |_, world| world.reached.contains(&Reached::SameByWitness),
-                    Reached::SameByAsking => |_, world| world.reached.contains(&Reached::SameByAsking),
-                    Reached::Inherited => |_, world| world.reached.contains(&Reached::Inherited),
-                    Reached::Adopted => |_, world| world.reached.contains(&Reached::Adopted),
-                },
-            ));
-        };
         if self.budget.put_backs + self.budget.losses > 0 {
-            reaches("a replica went on as a new actor", Reached::NewActor);
+            properties
+                .push(sometimes("a replica went on as a new actor", |_, world| world.has_reached(Reached::NewActor)));
         }
         if self.budget.kills > 0 {
-            reaches("a replica was who its witness said", Reached::SameByWitness);
-            reaches("a replica was who all others said", Reached::SameByAsking);
+            properties.extend([
+                sometimes("a replica was who its witness said", |_, world| world.has_reached(Reached::SameByWitness)),
+                sometimes("a replica was who all others said", |_, world| world.has_reached(Reached::SameByAsking)),
+            ]);
         }
         if self.budget.retirements > 0 && self.budget.losses > 0 {
-            reaches("units were inherited", Reached::Inherited);
-            reaches("a last sale was adopted", Reached::Adopted);
+            properties.extend([
+                sometimes("units were inherited", |_, world| world.has_reached(Reached::Inherited)),
+                sometimes("a last sale was adopted", |_, world| world.has_reached(Reached::Adopted)),
+            ]);
         }
         properties
     }

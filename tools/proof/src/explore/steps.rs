@@ -64,7 +64,7 @@ impl Model {
         world
     }
 
-    fn become_new(&self, world: &mut World, at: usize) {
+    pub(super) fn become_new(&self, world: &mut World, at: usize) {
         let actor = self.actor(world.actors);
         world.actors += 1;
         Arc::make_mut(&mut world.replicas[at].disk).become_actor(actor);
@@ -76,7 +76,7 @@ impl Model {
         self.commit_with(world, at, &[], commands, true)
     }
 
-    fn commit_with(
+    pub(super) fn commit_with(
         &self,
         world: &mut World,
         at: usize,
@@ -85,11 +85,13 @@ impl Model {
         witnessed: bool,
     ) -> Option<Vec<Reply>> {
         let replica = &mut world.replicas[at];
+        let journals = replica.journals();
         match Arc::make_mut(&mut replica.disk).commit(&self.catalog(at), 0, runs, commands) {
             Ok(Committed::Done { replies, witness }) => {
                 if witnessed {
                     replica.witness = witness.or(replica.witness);
                 }
+                self.take_up_journals(world, at, &journals);
                 Some(replies)
             }
             Ok(Committed::Ended(_)) => {
@@ -148,7 +150,7 @@ impl Model {
 
     fn start(&self, world: &mut World, at: usize, silent: bool) -> Option<()> {
         let identity = world.replicas[at].disk.identity;
-        let rejoin = recall_from_files(&world.replicas[at]);
+        let rejoin = self.recall_from_files(&world.replicas[at]);
         // Another replica can stay silent only if this one asks.
         let asks = rejoin == Rejoin::Ask && self.fault != Fault::NoFence;
         if silent && !asks {
@@ -164,7 +166,7 @@ impl Model {
                 if self.is_under_way(world, actor) {
                     return None;
                 }
-                let same = others_confirm_identity(world, at, actor);
+                let same = self.others_confirm_identity(world, at, actor);
                 world.reached.extend(same.then_some(Reached::SameByAsking));
                 same
             }
@@ -173,7 +175,7 @@ impl Model {
         let replica = &mut world.replicas[at];
         replica.up = true;
         if let (true, false, Some(actor)) = (same, self.fault == Fault::NoWitnessAtStart, replica.disk.identity) {
-            replica.witness = Some(Witness { actor, head: replica.disk.held.head(actor) });
+            replica.witness = Some(replica.disk.held.witness(actor));
         }
         if !same {
             world.reached.insert(Reached::NewActor);
@@ -189,32 +191,35 @@ impl Model {
     }
 
     /// Retires an actor as the product does, after all replicas have answered.
-    fn retire(&self, world: &mut World, at: usize, actor: ActorId) -> Option<()> {
+    pub(super) fn retire(&self, world: &mut World, at: usize, actor: ActorId) -> Option<()> {
         for from in (0..self.replicas).filter(|from| *from != at) {
             self.read_all(world, from, at);
         }
         let held = &world.replicas[at].disk.held;
-        let end = held.head(actor);
-        if held.has_ended(actor) || end.seq == 0 {
+        // A stand-in has to hand the journal back first. If the stand-in is lost, its retirement includes this actor.
+        if held.has_ended(actor) || held.head(actor).seq == 0 || held.writer_of(actor) != actor {
             return None;
         }
-        if self.is_under_way(world, actor) {
+        let group = self.replace_dependants(world, at, actor);
+        if group.iter().any(|actor| self.is_under_way(world, *actor)) {
             return None;
         }
-        let living: BTreeSet<_> = world.replicas.iter().filter_map(|replica| replica.disk.identity).collect();
-        let last = self.lost_sales(world, &living, held);
-        let units = world.replicas[at].disk.fold.books.get(&BOOK).map_or(0, |book| book.units_of(actor));
+        let living = world.living();
+        let disk = world.replicas[at].disk.clone();
+        let last = self.lost_sales(world, &living, &disk.held);
         if living.contains(&actor) {
-            world.bounded += units;
+            world.bounded += disk.fold.books.get(&BOOK).map_or(0, |book| book.units_of(actor));
         }
+        let ends = group.iter().map(|actor| Command::Retire { actor: *actor, end: disk.held.head(*actor) });
         // The model adds no units for lost deliveries, so it refuses if the sales need unknown units. Then nothing has changed.
-        let adopt = Command::Adopt { from: vec![actor], sales: last, lost_deliveries: BTreeSet::new() };
-        let adopted = self.commit(world, at, vec![Command::Retire { actor, end }, adopt])?.pop()?.taken_over().ok()?;
-        let taken =
-            self.commit(world, at, vec![Command::Inherit { from: actor, items: vec![BOOK] }])?.pop()?.taken_over();
-        let taken = taken.map_err(|not_conserved| world.broken = Some(not_conserved.to_string())).ok()?;
+        let adopt = Command::Adopt { from: group.clone(), sales: last, lost_deliveries: BTreeSet::new() };
+        let adopted = self.commit(world, at, ends.chain([adopt]).collect())?.pop()?.taken_over().ok()?;
         world.reached.extend((adopted > 0).then_some(Reached::Adopted));
-        world.reached.extend((taken > 0).then_some(Reached::Inherited));
+        for from in group {
+            let taken = self.commit(world, at, vec![Command::Inherit { from, items: vec![BOOK] }])?.pop()?.taken_over();
+            let taken = taken.map_err(|not_conserved| world.broken = Some(not_conserved.to_string())).ok()?;
+            world.reached.extend((taken > 0).then_some(Reached::Inherited));
+        }
         Some(())
     }
 
@@ -251,13 +256,32 @@ impl Model {
             }
             Action::Read { from, to, actor } => {
                 let held = world.replicas[to].disk.held.pull_positions().get(&actor).copied().unwrap_or(0);
-                // Waiting orders write too many entries to combine each single read with a lost disk.
-                let entries = if self.waiting > 0 && self.budget.losses > 0 { usize::MAX } else { 1 };
+                // Waiting orders write too many entries to combine each single read with a lost disk or a stop.
+                let entries =
+                    if self.waiting > 0 && self.budget.losses + self.budget.stops > 0 { usize::MAX } else { 1 };
                 let run = world.replicas[from].disk.run_after(actor, held, entries)?;
-                self.commit_with(world, to, &[run], Vec::new(), true);
+                if self.fault == Fault::NoPrerequisites {
+                    self.read_out_of_order(world, to, run);
+                } else {
+                    self.commit_with(world, to, &[run], Vec::new(), true);
+                }
             }
             Action::UpdateWaiting { at, order, step, is_answered } => {
                 self.update_waiting(world, at, order_id(order), step, is_answered)?;
+            }
+            Action::Restock(at) => {
+                world.left.restocks -= 1;
+                self.restock(world, at)?;
+            }
+            Action::Stop { at, to } => {
+                world.left.stops -= 1;
+                self.stop(world, at, to)?;
+            }
+            Action::HandBack { at, journal } => self.hand_back(world, at, journal, true)?,
+            Action::HandBackAndDie { at, journal } => {
+                world.left.kills -= 1;
+                self.hand_back(world, at, journal, false)?;
+                Self::stop_process(world, at);
             }
             Action::Save(at) => world.replicas[at].saved = Some(world.replicas[at].disk.clone()),
             Action::PutBack(at) => {
@@ -294,7 +318,7 @@ impl Model {
             let lacks = other.disk.held.heads.iter();
             let lacks = lacks.filter(|(actor, head)| head.seq > asks.get(actor).copied().unwrap_or(0));
             // A replica that is asking others about its identity already answers requests.
-            if replica.up && (other.up || recall_from_files(other) == Rejoin::Ask) {
+            if replica.up && (other.up || self.recall_from_files(other) == Rejoin::Ask) {
                 actions.extend(lacks.map(|(actor, _)| Action::Read { from, to: at, actor: *actor }));
             }
         }
@@ -307,6 +331,7 @@ impl Model {
         }
         actions.extend((0..self.orders).map(|order| Action::Sell { at, order }));
         self.possible_services(world, at, actions);
+        self.possible_handovers(world, at, actions);
         if left.gives > 0 {
             let to_itself = self.fault == Fault::SelfGive;
             let others = (0..self.replicas).filter(|to| *to != at || to_itself);
@@ -333,34 +358,38 @@ impl Model {
             actions.extend(gone.into_iter().map(|actor| Action::Retire { at, actor }));
         }
     }
-}
 
-/// Whether all other replicas and the orders confirm that the actor in the data of replica `at` can continue.
-fn others_confirm_identity(world: &World, at: usize, actor: ActorId) -> bool {
-    let disk = &world.replicas[at].disk;
-    let others = world.replicas.iter().enumerate().filter(|(other, _)| *other != at);
-    let peers = others.map(|(_, other)| {
-        let theirs = other.disk.held.heads.get(&actor).copied();
-        let mine = theirs.and_then(|theirs| disk.hash_at(actor, theirs.seq));
-        Some(Sighting::from_heads(theirs, mine, other.disk.held.has_ended(actor)))
-    });
-    let sales = world
-        .confirmed
-        .values()
-        .flat_map(BTreeMap::keys)
-        .chain(world.steps.values().flatten().map(|step| &step.at))
-        .filter(|sale| sale.actor == actor);
-    let orders = Sighting { seq: sales.map(|sale| sale.seq).max().unwrap_or(0), agrees: true };
-    let sightings: Vec<_> = peers.chain([Some(orders)]).collect();
-    judge(disk.held.head(actor), &sightings) == Verdict::Same
-}
+    /// Whether all other replicas and the orders confirm that the actor in the data of replica `at` can continue.
+    fn others_confirm_identity(&self, world: &World, at: usize, actor: ActorId) -> bool {
+        let held = |at: usize| {
+            let mut held = world.replicas[at].disk.held.clone();
+            held.handovers.retain(|_, _| self.fault != Fault::NoHandoverInSighting);
+            held
+        };
+        let mine = held(at);
+        let hash_at = |actor, seq| world.replicas[at].disk.hash_at(actor, seq);
+        let others = (0..self.replicas).filter(|other| *other != at);
+        let peers = others.map(|other| Some(Sighting::from_peer(actor, &mine, &held(other), hash_at)));
+        let sales = world
+            .confirmed
+            .values()
+            .flat_map(BTreeMap::keys)
+            .chain(world.steps.values().flatten().map(|step| &step.at))
+            .filter(|sale| sale.actor == actor);
+        let orders = Sighting { seq: sales.map(|sale| sale.seq).max().unwrap_or(0), agrees: true };
+        let sightings: Vec<_> = peers.chain([Some(orders)]).collect();
+        judge(actor, &mine, &sightings) == Verdict::Same
+    }
 
-/// Returns what the data and the witness file of a replica say about its identity.
-fn recall_from_files(replica: &Replica) -> Rejoin {
-    let Disk { identity, held, .. } = replica.disk.as_ref();
-    let data = identity.map(|actor| (actor, held.head(actor)));
-    let at_witness = replica.witness.and_then(|last| replica.disk.hash_at(last.actor, last.head.seq));
-    rejoin(data, replica.witness, at_witness, identity.is_some_and(|actor| held.has_ended(actor)))
+    /// Returns what the data and the witness file of a replica say about its identity.
+    fn recall_from_files(&self, replica: &Replica) -> Rejoin {
+        let Disk { identity, held, .. } = replica.disk.as_ref();
+        let mut witness = replica.witness;
+        if self.fault == Fault::NoWitnessOfStandIn {
+            witness = witness.map(|witness| Witness { foreign_entries: 0, ..witness });
+        }
+        rejoin(*identity, held, witness, |actor, seq| replica.disk.hash_at(actor, seq))
+    }
 }
 
 fn take_answer(world: &mut World, order: usize, actor: ActorId) -> Option<RecordedSale> {

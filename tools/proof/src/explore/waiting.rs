@@ -37,7 +37,7 @@ impl Model {
         }
     }
 
-    /// Does what `order/src/packing.rs` and `catalog/src/seller/steps.rs` do. The last replica is the home of all orders.
+    /// Does what `order/src/packing.rs` and `catalog/src/seller/steps.rs` do.
     pub(super) fn update_waiting(
         &self,
         world: &mut World,
@@ -69,15 +69,15 @@ impl Model {
             Err(error) => {
                 let retired = &world.replicas[at].disk.held.retired;
                 let instead_of = match error {
-                    AdvanceError::DecidedBy(seller) if at == self.replicas - 1 && retired.contains_key(&seller) => {
+                    AdvanceError::DecidedBy(seller)
+                        if self.acts_for_home(world, at) && retired.contains_key(&seller) =>
+                    {
                         Some(seller)
                     }
                     AdvanceError::SeveralSales => None,
                     _ => return None,
                 };
-                for from in (0..self.replicas).filter(|from| *from != at) {
-                    world.replicas[from].up.then(|| self.read_all(world, from, at))?;
-                }
+                self.read_all_journals(world, at)?;
                 self.commit(world, at, vec![command(instead_of, true)?])?.pop()?.advanced().ok()?
             }
         };
@@ -126,13 +126,11 @@ impl Model {
         one_for_each_order(lost)
     }
 
-    pub(super) fn waiting_properties(&self) -> Vec<Property<Self>> {
-        let mut properties = vec![
-            Property::sometimes("an order was released", |_, world: &World| !world.promised.is_empty()),
-            Property::always("a promised copy is not for sale", |_, world: &World| {
-                world.units_for_sale() + world.confirmed() <= world.stocked
-            }),
-        ];
+    /// The properties that count the free units.
+    pub(super) fn unit_properties(&self) -> Vec<Property<Self>> {
+        let mut properties = vec![Property::always("a promised copy is not for sale", |_, world: &World| {
+            world.units_for_sale() + world.confirmed() <= world.stocked
+        })];
         if self.budget.losses + self.budget.put_backs == 0 {
             properties.push(Property::always("free and held units add up", |_, world: &World| {
                 world.units_at_rest().is_none_or(|units| units == world.stocked)
@@ -154,7 +152,10 @@ impl World {
     }
 
     fn units_for_sale(&self) -> u64 {
-        let own = |replica: &Replica| Some(replica.disk.fold.books.get(&BOOK)?.units_of(replica.disk.identity?));
+        let own = |replica: &Replica| {
+            let book = replica.disk.fold.books.get(&BOOK)?;
+            Some(replica.journals().into_iter().map(|actor| book.units_of(actor)).sum::<u64>())
+        };
         self.replicas.iter().filter(|replica| replica.up).filter_map(own).sum()
     }
 

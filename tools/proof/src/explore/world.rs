@@ -23,6 +23,13 @@ pub struct Replica {
     pub up: bool,
 }
 
+impl Replica {
+    /// The journals in which it decides, its own first.
+    pub(super) fn journals(&self) -> Vec<ActorId> {
+        self.disk.identity.map_or_else(Vec::new, |me| self.disk.held.journals_written_by(me))
+    }
+}
+
 /// One state of the model.
 #[derive(Clone)]
 pub struct World {
@@ -63,6 +70,10 @@ pub struct Budget {
     pub retirements: u8,
     pub deliveries: u8,
     pub cancellations: u8,
+    /// Planned stops.
+    pub stops: u8,
+    /// Requests to record the one returned copy.
+    pub restocks: u8,
 }
 
 /// Situations that a complete run must reach.
@@ -78,12 +89,16 @@ pub enum Reached {
     Inherited,
     /// A sale of a retired actor was adopted.
     Adopted,
+    /// A catalog continued as a new actor, because its stand-in was lost.
+    RetiredWithStandIn,
+    /// The returned copy was recorded.
+    Restocked,
 }
 
 fn fingerprint(disk: &Disk<Catalog>, to: &mut impl Hasher) {
     // A head commits to all entries before it, and the fold is computed from the journals.
-    let Held { heads, frozen, retired } = &disk.held;
-    disk.identity.hash(to);
+    let Held { heads, frozen, retired, handovers } = &disk.held;
+    (disk.identity, handovers.len()).hash(to);
     for (actor, head) in heads {
         (actor, head.seq, head.hash).hash(to);
     }
@@ -100,7 +115,10 @@ impl Hash for World {
     fn hash<H: Hasher>(&self, to: &mut H) {
         for replica in &self.replicas {
             fingerprint(&replica.disk, to);
-            replica.witness.map(|witness| (witness.actor, witness.head.seq, witness.head.hash)).hash(to);
+            replica
+                .witness
+                .map(|witness| (witness.actor, witness.head.seq, witness.head.hash, witness.foreign_entries))
+                .hash(to);
             replica.up.hash(to);
             replica.saved.is_some().hash(to);
             if let Some(saved) = &replica.saved {
@@ -145,6 +163,10 @@ impl std::fmt::Debug for World {
 }
 
 impl World {
+    pub(super) fn has_reached(&self, situation: Reached) -> bool {
+        self.reached.contains(&situation)
+    }
+
     /// Returns the units that customers were promised; each order has one unit.
     pub fn confirmed(&self) -> u64 {
         let is_promised = |(order, sales): &(&OrderId, &BTreeMap<SaleRef, RecordedSale>)| {
@@ -177,7 +199,7 @@ impl World {
     }
 
     /// Returns a replica if all are up and have the same journals.
-    pub(super) fn at_rest(&self) -> Option<&Replica> {
+    pub(super) fn agreed(&self) -> Option<&Replica> {
         let first = &self.replicas[0];
         self.replicas
             .iter()
@@ -185,12 +207,24 @@ impl World {
             .then_some(first)
     }
 
+    /// Like [`Self::agreed`], if also the journal of each replica has a writer that can take back second sales.
+    pub(super) fn at_rest(&self) -> Option<&Replica> {
+        let first = self.agreed()?;
+        let written: BTreeSet<_> = self.replicas.iter().flat_map(Replica::journals).collect();
+        self.living().is_subset(&written).then_some(first)
+    }
+
+    /// The actors that the replicas use.
+    pub(super) fn living(&self) -> BTreeSet<ActorId> {
+        self.replicas.iter().filter_map(|replica| replica.disk.identity).collect()
+    }
+
     /// Whether, once all replicas have the same journals, each confirmed order has one live sale and all replicas show the
     /// same books. A second live sale may remain if its actor is gone: only that actor could have taken it back. Its unit is
     /// never sold again.
     pub fn equal_journals_mean_one_live_sale_an_order(&self) -> bool {
         let Some(first) = self.at_rest() else { return true };
-        let writes = |actor: ActorId| self.replicas.iter().any(|replica| replica.disk.identity == Some(actor));
+        let writes = |actor: ActorId| self.replicas.iter().any(|replica| replica.journals().contains(&actor));
         let one = |order: &OrderId| {
             let steps = first.disk.fold.advances.get(order).map(Vec::as_slice).unwrap_or_default();
             let live = first.disk.fold.live_sellers(*order);

@@ -109,6 +109,8 @@ impl Auditor {
             | Op::Shortage { .. }
             | Op::Inherit { .. }
             | Op::Set { .. }
+            | Op::HandOver(_)
+            | Op::After { .. }
             | Op::Skip { .. }
             | Op::Balance(_)
             | Op::Note { .. } => (),

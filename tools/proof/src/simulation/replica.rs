@@ -209,11 +209,8 @@ impl<M: Tables + 'static> Replica<M> {
     pub(super) async fn start(self: Rc<Self>, world: Rc<World>) {
         self.phase.set(Phase::Asking);
         let (identity, held) = (self.disk.borrow().identity, self.disk.borrow().held.clone());
-        let data = identity.map(|actor| (actor, held.head(actor)));
-        let last = self.witness.get();
-        let at_witness = last.and_then(|last| self.disk.borrow().hash_at(last.actor, last.head.seq));
-        let recalled = rejoin(data, last, at_witness, identity.is_some_and(|actor| held.has_ended(actor)));
-        let write_witness = |replica: &Self| replica.witness.set(data.map(|(actor, head)| Witness { actor, head }));
+        let recalled = rejoin(identity, &held, self.witness.get(), |actor, seq| self.disk.borrow().hash_at(actor, seq));
+        let write_witness = |replica: &Self| replica.witness.set(identity.map(|actor| held.witness(actor)));
         if recalled == Rejoin::Same && world.fault != Fault::NoWitnessAtStart {
             write_witness(&self);
         }
@@ -254,9 +251,9 @@ impl<M: Tables + 'static> Replica<M> {
         while sightings.len() < peers.len() + evidence.len() && world.executor.now() < began + IDENTITY_TIMEOUT {
             for peer in &peers {
                 if let Ok(Answer::Heads(_, held)) = world.call(self.node, *peer, Ask::Heads, REQUEST_TIMEOUT).await {
-                    let theirs = held.heads.get(&actor).copied();
-                    let mine = theirs.and_then(|theirs| self.disk.borrow().hash_at(actor, theirs.seq));
-                    sightings.insert(*peer, Sighting::from_heads(theirs, mine, held.has_ended(actor)));
+                    let disk = self.disk.borrow();
+                    let hash_at = |actor, seq| disk.hash_at(actor, seq);
+                    sightings.insert(*peer, Sighting::from_peer(actor, &disk.held, &held, hash_at));
                 }
             }
             for member in &evidence {
@@ -269,7 +266,7 @@ impl<M: Tables + 'static> Replica<M> {
             world.executor.sleep(PUSH_INTERVAL * 25).await;
         }
         let sightings: Vec<_> = peers.iter().chain(&evidence).map(|member| sightings.get(member).copied()).collect();
-        judge(self.disk.borrow().held.head(actor), &sightings) == Verdict::Same
+        judge(actor, &self.disk.borrow().held, &sightings) == Verdict::Same
     }
 
     fn report(&self, peer: Node, me: Option<ActorId>, held: &Held) {

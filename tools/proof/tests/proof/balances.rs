@@ -23,9 +23,13 @@ fn broken_properties(explored: &Explored<Action>) -> Vec<&'static str> {
     names
 }
 
-/// Checks all states.
 fn assert_holds(story: Story) {
-    let explored = run_checker(story.scenario(), None);
+    assert_scenario_holds(story.scenario());
+}
+
+/// Checks all states.
+fn assert_scenario_holds(scenario: Scenario) {
+    let explored = run_checker(scenario, None);
     assert!(explored.exhausted, "the checker was not finished");
     assert_eq!(broken_properties(&explored), [""; 0]);
     assert!(explored.unreached.is_empty(), "never reached: {:?}", explored.unreached);
@@ -81,6 +85,27 @@ fn a_partly_refunded_order_finds_its_draw_after_a_lost_disk_at_full_bounds() {
 #[test]
 fn a_shipped_second_sale_keeps_the_draw() {
     assert_holds(Story::SecondSale);
+}
+
+#[test]
+fn a_card_is_spent_once_while_catalogs_stop_in_turn() {
+    assert_scenario_holds(Scenario { attempts: 1, ..Story::Handover.scenario() });
+}
+
+#[test]
+fn a_card_is_spent_once_while_catalogs_stop_in_turn_at_full_bounds() {
+    assert_holds(Story::Handover);
+}
+
+#[test]
+fn a_stand_in_keeps_the_draw_of_a_shipped_second_sale_at_full_bounds() {
+    assert_holds(Story::HandoverWithSecondSale);
+}
+
+/// A known limit: while one of two catalogs is stopped, a draw is on one disk only.
+#[test]
+fn a_draw_is_lost_with_the_disk_of_a_stand_in() {
+    assert_breaks(Story::LostStandIn.scenario(), SPENT_ONCE);
 }
 
 #[test]

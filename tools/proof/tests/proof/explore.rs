@@ -8,9 +8,9 @@ use proof::explore::{Action, Budget, Model};
 use std::time::Duration;
 
 /// Time limit that no small model reaches.
-const TIMEOUT: Duration = Duration::from_mins(10);
+pub(crate) const TIMEOUT: Duration = Duration::from_mins(10);
 
-fn run_checker(model: &Model, limits: Limits, until: Option<&'static str>) -> Explored<Action> {
+pub(crate) fn run_checker(model: &Model, limits: Limits, until: Option<&'static str>) -> Explored<Action> {
     let explored = explore_shop(model.clone(), limits, until);
     println!("{} states{}: {model:?}", explored.states, if explored.exhausted { " (all)" } else { "" });
     for (property, steps) in &explored.breaches {
@@ -19,7 +19,7 @@ fn run_checker(model: &Model, limits: Limits, until: Option<&'static str>) -> Ex
     explored
 }
 
-fn assert_holds(model: &Model) {
+pub(crate) fn assert_holds(model: &Model) {
     let explored = run_checker(model, Limits::within(TIMEOUT), None);
     assert!(explored.exhausted, "the checker was not finished");
     assert!(explored.breaches.is_empty(), "{:?}", explored.breaches);
@@ -27,13 +27,13 @@ fn assert_holds(model: &Model) {
 }
 
 /// Checks both sort orders of new actors: if two actors sell one order, the larger takes its sale back.
-fn assert_holds_both_ways(model: &Model) {
+pub(crate) fn assert_holds_both_ways(model: &Model) {
     assert_holds(model);
     assert_holds(&Model { descending: true, ..model.clone() });
 }
 
 /// Checks that the model checker finds an injected fault.
-fn assert_fault_found(model: &Model, breach: &'static str) {
+pub(crate) fn assert_fault_found(model: &Model, breach: &'static str) {
     let explored = run_checker(model, Limits::within(TIMEOUT), Some(breach));
     let names: Vec<_> = explored.breaches.iter().map(|(name, _)| *name).collect();
     assert!(names.contains(&breach), "the fault survived: {names:?}");

@@ -2,6 +2,7 @@
 
 mod balances;
 mod explore;
+mod handover;
 mod merges;
 mod payments;
 mod simulate;

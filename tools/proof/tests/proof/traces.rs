@@ -96,6 +96,8 @@ impl Stage {
             Op::CancelLine { order, item, remaining, .. } => format!("{} keeps {remaining} of {item}", number(order)),
             Op::Advance { order, to, .. } => format!("{} is {to}", number(order)),
             Op::Set { .. } => "set".into(),
+            Op::HandOver(handover) => format!("hand over to {}", self.name(handover.to)),
+            Op::After { .. } => "after".into(),
             Op::Skip { .. } => "skip".into(),
             Op::Balance(_) => "balance".into(),
             Op::Note { .. } => "note".into(),
@@ -160,26 +162,25 @@ impl Stage {
     fn start(&mut self, name: &str, peers: &[&str]) {
         let replica = &self.replicas[name];
         let Disk { identity, held, .. } = &replica.disk;
-        let data = identity.map(|actor| (actor, held.head(actor)));
-        let at_witness = replica.witness.and_then(|last| replica.disk.hash_at(last.actor, last.head.seq));
-        let recalled = rejoin(data, replica.witness, at_witness, identity.is_some_and(|actor| held.has_ended(actor)));
+        let identity = *identity;
+        let hash_at = |actor, seq| replica.disk.hash_at(actor, seq);
+        let recalled = rejoin(identity, held, replica.witness, hash_at);
+        let witness = identity.map(|actor| held.witness(actor));
         let mut same = recalled == Rejoin::Same;
-        if let (Rejoin::Ask, Some((actor, mine))) = (recalled, data) {
+        if let (Rejoin::Ask, Some(actor)) = (recalled, identity) {
             let sighting = |other: &String| {
                 let other = peers.contains(&other.as_str()).then(|| &self.replicas[other].disk)?;
-                let theirs = other.held.heads.get(&actor).copied();
-                let mine = theirs.and_then(|theirs| replica.disk.hash_at(actor, theirs.seq));
-                Some(Sighting::from_heads(theirs, mine, other.held.has_ended(actor)))
+                Some(Sighting::from_peer(actor, held, &other.held, hash_at))
             };
             let others = self.replicas.keys().filter(|other| *other != name);
             let seen = self.confirmed.iter().filter(|placed| placed.at.actor == actor).map(|placed| placed.at.seq);
             let orders = Sighting { seq: seen.max().unwrap_or(0), agrees: true };
             let sightings: Vec<_> = others.map(sighting).chain([Some(orders)]).collect();
-            same = judge(mine, &sightings) == Verdict::Same;
+            same = judge(actor, held, &sightings) == Verdict::Same;
         }
         self.say(&format!("{name} recalls: {recalled:?}"));
-        if let (true, Some((actor, head))) = (same, data) {
-            self.at(name).witness = Some(Witness { actor, head });
+        if let (true, Some(actor)) = (same, identity) {
+            self.at(name).witness = witness;
             self.say(&format!("{name} goes on as {}", self.name(actor).to_owned()));
         } else {
             self.become_new(name);
