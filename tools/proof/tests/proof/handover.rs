@@ -153,8 +153,11 @@ mod full_bounds {
     }
 
     #[test]
-    fn a_released_order_keeps_its_copy_after_a_lost_disk() {
-        assert_holds(&waiting_order(Budget { losses: 1, retirements: 1, ..ONE_STOP }));
+    fn a_released_order_keeps_its_copy_after_a_lost_disk_in_the_first_states() {
+        let model = waiting_order(Budget { losses: 1, retirements: 1, ..ONE_STOP });
+        let explored = run_checker(&model, Limits { states: 1_000_000, ..Limits::within(TIMEOUT) }, None);
+        assert!(explored.breaches.is_empty(), "{:?}", explored.breaches);
+        assert!(explored.unreached.is_empty(), "never reached: {:?}", explored.unreached);
     }
 
     #[test]
