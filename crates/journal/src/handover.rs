@@ -5,7 +5,7 @@
 //! in that journal says "B writes it from here on".
 //!
 //! Only the current writer can pass a journal on, and it does so inside that journal. So there is never more than one writer,
-//! whoever crashes and whichever message is lost. At worst there is none, until the next writer has read the handover.
+//! even if a replica crashes or a message is lost. The journal has no writer until the next one has read the handover.
 //!
 //! Replicas usually read different journals in any order. That would be unsafe here. If B got its journal back without A's own
 //! entries, it could record a delivery that A has recorded already. So a handover names its [`Prerequisites`], and no replica

@@ -114,7 +114,7 @@ pub enum Command {
     /// Pass a journal that this replica writes to another actor: to a stand-in, or back to its owner.
     HandOver { journal: ActorId, to: ActorId },
     /// Take back the second sales of these orders. This is for a journal that has just been handed to this replica, because the
-    /// other sale may have arrived while nobody could write it.
+    /// other sale may have arrived while no replica could write that journal.
     Settle(Vec<OrderId>),
     /// Skip all order numbers that may have been given since the backup from which the data was restored.
     SkipNumbers {

@@ -175,7 +175,7 @@ impl Model {
             }
         }
         let (disk, living) = (&world.replicas[0].disk, world.living());
-        // An actor whose first entry nobody has read is unknown to the operator.
+        // The operator can retire an actor only if a replica has read its first entry.
         let is_stranded = |actor: &ActorId| {
             !living.contains(actor) && disk.fold.books.get(&BOOK).is_some_and(|book| book.units_of(*actor) > 0)
         };

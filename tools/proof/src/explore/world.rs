@@ -70,7 +70,7 @@ pub struct Budget {
     pub retirements: u8,
     pub deliveries: u8,
     pub cancellations: u8,
-    /// Planned stops.
+    /// Stops in which a catalog hands its journals to another one.
     pub stops: u8,
     /// Requests to record the one returned copy.
     pub restocks: u8,
