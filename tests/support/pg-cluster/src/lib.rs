@@ -126,12 +126,12 @@ impl Cluster {
         let file = self.path(Server::First).join("postmaster.pid");
         let process = tokio::fs::read_to_string(&file).await.during("reading the primary's process id")?;
         let process = process.lines().next().unwrap_or_default().to_owned();
+        // While it is suspended, it starts no further children and collects none that end. So all of the list can be killed.
+        signal("-STOP", &[&process])?;
         let children = tokio::fs::read_to_string(format!("/proc/{process}/task/{process}/children")).await;
         let children = children.during("looking for the primary's processes")?;
-        let killed = Command::new("kill").arg("-KILL").arg(&process).args(children.split_whitespace()).status();
-        if !killed.during("killing the primary")?.success() {
-            return Err(ClusterError::new("the primary could not be killed"));
-        }
+        // The primary comes last, because init collects its ended children as soon as it is gone.
+        signal("-KILL", &children.split_whitespace().chain([process.as_str()]).collect::<Vec<_>>())?;
         tokio::fs::remove_file(&file).await.during("removing the primary's process id")?;
         self.install.run("pg_ctl", &["promote", "-w", "-s", "-D", &self.text(Server::Second)]).await.map(drop)
     }
@@ -203,4 +203,10 @@ impl Drop for Cluster {
             }
         }
     }
+}
+
+/// Sends a signal to the processes of the primary.
+fn signal(signal: &str, processes: &[&str]) -> Result<(), ClusterError> {
+    let status = Command::new("kill").arg(signal).args(processes).status().during("killing the primary")?;
+    status.success().then_some(()).ok_or_else(|| ClusterError::new("the primary could not be killed"))
 }
