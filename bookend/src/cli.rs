@@ -48,7 +48,13 @@ enum Command {
     /// Start all replicas that are not running, and wait until the shop is open
     ///
     /// With a new version of the program, it first makes a backup for `bookend rollback`, and restarts the shop.
-    Up(OpenArgs),
+    Up {
+        #[command(flatten)]
+        start: OpenArgs,
+        /// Start only these replicas of an existing shop, such as catalogB orderB
+        #[arg(conflicts_with_all = ["AddressArgs", "UpdateArgs"])]
+        replicas: Vec<ReplicaName>,
+    },
     /// Open the shop in the foreground; Ctrl-C or SIGTERM closes it
     Run {
         #[command(flatten)]
@@ -58,10 +64,12 @@ enum Command {
         #[arg(long)]
         sample_purchases: bool,
     },
-    /// Stop the shop, or one replica; the data is kept
+    /// Stop the shop, or some replicas; the data is kept
+    ///
+    /// A catalog that is stopped while another one runs hands its work over, so everything stays on sale.
     Down {
-        /// The replica, such as catalogB
-        replica: Option<ReplicaName>,
+        /// The replicas, such as catalogB orderB
+        replicas: Vec<ReplicaName>,
     },
     /// Apply a changed env.cfg while the shop stays open
     ///
@@ -155,6 +163,7 @@ enum Command {
         start: Start,
         #[arg(long)]
         begins: bool,
+        replicas: Vec<ReplicaName>,
     },
     /// Starts the replicas of this machine after it has booted.
     #[command(name = autostart::BOOT, hide = true)]
@@ -285,7 +294,7 @@ pub(crate) fn run() -> ExitCode {
 
 async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
     match command {
-        Command::Up(_) | Command::Run { .. } => wrong_folder::reject_nested_shop(&shop)?,
+        Command::Up { .. } | Command::Run { .. } => wrong_folder::reject_nested_shop(&shop)?,
         Command::Down { .. } | Command::Logs(_) | Command::Kill { .. } => {
             wrong_folder::directions(&shop).into_iter().for_each(out::warn);
         }
@@ -300,9 +309,10 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         crate::other_version::pass_on(&shop, std::env::args_os().skip(1))?;
     }
     match command {
-        Command::Up(how) => start::up(&mut shop, &how).await?,
+        Command::Up { start, replicas } if replicas.is_empty() => start::up(&mut shop, &start).await?,
+        Command::Up { start, replicas } => start::up_only(&mut shop, &Start { only: replicas, ..start.start }).await?,
         Command::Run { start, sample_purchases } => return run::run(shop, &start, sample_purchases).await,
-        Command::Down { replica } => stop::down(&shop, replica.as_ref()).await?,
+        Command::Down { replicas } => stop::down(&shop, &replicas).await?,
         Command::Reload { replicas } => reload::reload(&mut shop, &replicas).await?,
         Command::Status { ignore_alarms } => return status::status(&shop, ignore_alarms).await,
         Command::Logs(arguments) => logs::logs(&shop, &arguments).await?,
@@ -313,7 +323,9 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Host(Host::Join { code }) => join::join(&mut shop, &code).await?,
         Command::Secrets(Secrets::Replace { which }) => secrets::replace(&shop, &which).await?,
         Command::Secrets(Secrets::Accept { .. }) => secrets::accept(&shop).await?,
-        Command::Start { start, begins } => start::start_over_ssh(&mut shop, &start, begins).await?,
+        Command::Start { start, begins, replicas } => {
+            start::start_over_ssh(&mut shop, &Start { only: replicas, ..start }, begins).await?;
+        }
         Command::Boot(start) => crate::boot::boot(&mut shop, &start).await,
         Command::ReloadStep { step, replicas } => reload::run_step(&mut shop, step, &replicas).await?,
         Command::Receive => join::store(&mut shop, &MachineFiles::from_reader(std::io::stdin())?)?,

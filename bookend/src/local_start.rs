@@ -4,7 +4,7 @@ use crate::out::say_of;
 use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed};
 use clap::{Args, ValueEnum};
-use cluster::{Member, Roster, Tier};
+use cluster::{Member, ReplicaName, Roster, Tier};
 use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
 use std::io::ErrorKind;
@@ -24,6 +24,15 @@ pub(crate) struct Start {
     /// Opening stock for a new shop, in the format used by `bookend catalog import` [default: a few hundred classics]
     #[arg(long = "stock", env = "SEED", value_name = "FILE")]
     pub(crate) opening_stock: Option<PathBuf>,
+    /// The replicas to start; all if it is empty.
+    #[arg(skip)]
+    pub(crate) only: Vec<ReplicaName>,
+}
+
+impl Start {
+    pub(crate) fn includes(&self, member: &Member) -> bool {
+        self.only.is_empty() || self.only.contains(&member.name)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -61,7 +70,9 @@ pub(crate) async fn start_here(
 ) -> Result<(), Fatal> {
     let _lock = shop.lock()?;
     let (here, before) = prepare_here(shop, roster, how, may_need_opening_stock)?;
-    shop.start_missing(&here, &before, how.supervise).await
+    shop.start_missing(&here, &before, how.supervise).await?;
+    shop.mention_removed_replicas(&shop.members_here(roster)?);
+    Ok(())
 }
 
 /// Checks the ports, and takes the opening stock. Returns the replicas of this machine, and their states.
@@ -72,7 +83,8 @@ pub(crate) fn prepare_here(
     may_need_opening_stock: bool,
 ) -> Result<(Vec<Member>, Vec<Before>), Fatal> {
     shop.reject_unfinished_rollback()?;
-    let here = shop.members_here(roster)?;
+    let mut here = shop.members_here(roster)?;
+    here.retain(|member| how.includes(member));
     let before = shop.processes(&here, how.supervise);
     shop.check_addresses(&here, &before)?;
     shop.check_public_ports(roster, roster)?;
@@ -165,12 +177,16 @@ impl Shop {
                 None => say_of(name, done),
             }
         }
+        Ok(())
+    }
+
+    /// Names the running replicas that are not among the `members` of this machine.
+    fn mention_removed_replicas(&self, members: &[Member]) {
         for name in self.run_dir.replicas() {
             if !members.iter().any(|member| member.name == name) && self.run_dir.is_running(&name) {
                 let config = self.env_cfg.display();
                 say_of(&name, format_args!("still running, but no longer in {config}: `bookend down {name}` stops it"));
             }
         }
-        Ok(())
     }
 }

@@ -14,6 +14,7 @@ mod database;
 mod env_cfg;
 mod env_cfg_edits;
 mod environment;
+mod handover;
 mod https;
 mod join;
 mod local_start;

@@ -38,9 +38,7 @@ impl ReloadStep {
 /// Restarts the replicas that have read an outdated `env.cfg`, and those that are named, on all machines.
 pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(), Fatal> {
     let roster = shop.roster()?;
-    if let Some(stranger) = named.iter().find(|name| roster.member(name.as_str()).is_none()) {
-        return Err(Fatal::Usage(format!("{} has no {stranger}", shop.env_cfg.display())));
-    }
+    shop.reject_strangers(&roster, named)?;
     shop.reject_lost_data()?;
     shop.reject_second_shop(&roster).await?;
     shop.create_directories()?;
@@ -57,7 +55,7 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
         Ok::<(), Fatal>(())
     };
     everywhere(shop, ReloadStep::Tiers).await?;
-    let how = Start { supervise: Supervision::On, opening_stock: None };
+    let how = Start { supervise: Supervision::On, opening_stock: None, only: Vec::new() };
     start_here(shop, &roster, &how, false).await?;
     for machine in &others {
         machine.bookend(&["__start"]).await?;

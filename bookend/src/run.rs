@@ -72,7 +72,7 @@ async fn stop_what_was_started(shop: &mut Shop, was_running: bool) {
 
 async fn close(shop: &Shop) {
     say(if shop.only_here { "Closing the shop on this machine." } else { "Closing the shop." });
-    if let Err(error) = stop::down(shop, None).await {
+    if let Err(error) = stop::down(shop, &[]).await {
         warn(format_args!("bookend: {error}"));
     }
 }

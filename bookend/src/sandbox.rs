@@ -45,7 +45,7 @@ pub(crate) async fn sandbox(options: &Sandbox) -> Result<ExitCode, Fatal> {
         ended = open_and_execute(&mut shop, options) => ended,
         signal = signals.next() => Ok(signal.exit_code()),
     };
-    if let Err(error) = stop::down(&shop, None).await {
+    if let Err(error) = stop::down(&shop, &[]).await {
         warn(format_args!("bookend: the temporary shop could not be stopped: {error}"));
     }
     ended

@@ -81,6 +81,12 @@ impl Shop {
         Roster::load(&self.env_cfg).map_err(|mistakes| Fatal::Usage(mistakes.to_string()))
     }
 
+    /// Rejects names that are not in `env.cfg`.
+    pub(crate) fn reject_strangers(&self, roster: &Roster, names: &[ReplicaName]) -> Result<(), Fatal> {
+        let stranger = names.iter().find(|name| roster.member(name.as_str()).is_none());
+        stranger.map_or(Ok(()), |stranger| Err(Fatal::Usage(format!("{} has no {stranger}", self.env_cfg.display()))))
+    }
+
     /// Waits until no other command starts or stops replicas of this shop.
     pub(crate) fn lock(&self) -> Result<RunLock, Fatal> {
         let on_wait =

@@ -15,15 +15,16 @@ use crate::database::wait_for_postgres;
 use crate::local_start::{Start, prepare_here, start_here};
 use crate::machines::{reached, warn_of_needed_machines};
 use crate::opener::Opener;
-use crate::out::{say, warn};
+use crate::out::{say, say_of, warn};
 use crate::programs::Programs;
 use crate::public_address::{self, AddressArgs};
+use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed_at};
 use crate::ssh::Machine;
 use crate::update::{self, UpdateArgs};
 use crate::{autostart, package, path_command};
 use clap::Args;
-use cluster::{Member, Roster, Secrets, Tier};
+use cluster::{Member, ReplicaName, Roster, Secrets, Tier};
 use futures::future::join_all;
 use serve::clock;
 use serve::command_line::Fatal;
@@ -96,6 +97,33 @@ pub(crate) async fn up(shop: &mut Shop, arguments: &OpenArgs) -> Result<(), Fata
          start the rest",
         machines.join(" and ")
     )))
+}
+
+/// Starts some replicas of a shop that has been open before, and waits until they are ready.
+pub(crate) async fn up_only(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
+    if !shop.has_secrets() {
+        return Err(Fatal::Usage("this shop has not been opened yet: run `bookend up` without any names".into()));
+    }
+    // An update restarts the whole shop, so the replicas run the version that the shop has.
+    crate::other_version::pass_on(shop, std::env::args_os().skip(1))?;
+    shop.reject_strangers(&shop.roster()?, &how.only)?;
+    let (roster, _) = check(shop, how, Opener::Up).await?;
+    let named: Vec<Member> = roster.members().iter().filter(|member| how.includes(member)).cloned().collect();
+    if let Some(away) = named.iter().find(|member| shop.only_here && !shop.is_on_this_machine(member)) {
+        return Err(Fatal::Usage(format!("{} is on another machine: leave out --here", away.name)));
+    }
+    let (others, here) = tokio::join!(start_others(shop, &roster, how, false), start_here(shop, &roster, how, false));
+    here?;
+    let others = others?;
+    autostart::renew(shop);
+    let is_started = |member: &Member| shop.is_on_this_machine(member) || others.contains(member);
+    if !named.iter().all(is_started) || !shop.until_ready(&named, READY_WITHIN).await {
+        return Err(Fatal::Failed("not all of these replicas are ready: see the errors above".into()));
+    }
+    for member in &named {
+        say_of(&member.name, "ready");
+    }
+    Ok(())
 }
 
 /// Checks the data, and creates the files of a new shop. Also returns whether the shop may need an opening stock.
@@ -192,7 +220,7 @@ async fn start_others(
     }
     let mut stopped = Vec::new();
     for machine in shop.other_machines(roster) {
-        let members = roster.members().iter().filter(|member| member.ip == machine.ip);
+        let members = roster.members().iter().filter(|member| member.ip == machine.ip && how.includes(member));
         // Concurrently: sequential requests would take long if a machine is off.
         let answers = join_all(members.map(|member| shop.state(member))).await;
         if !answers.iter().all(|answer| answer.as_ref().is_ok_and(|state| !shop.is_from_before_restore(state))) {
@@ -221,6 +249,7 @@ async fn start_others(
         if may_need_opening_stock {
             arguments.push("--begins");
         }
+        arguments.extend(how.only.iter().map(ReplicaName::as_str));
         machine.bookend(&arguments).await
     };
     let done = join_all(installed.iter().map(start)).await;

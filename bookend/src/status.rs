@@ -1,5 +1,6 @@
 //! `bookend status`: all replicas of `env.cfg` with their processes, and the alarms.
 
+use crate::handover::stand_in;
 use crate::machines::warn_of_needed_machines;
 use crate::out::{say, warn};
 use crate::shop::Shop;
@@ -14,9 +15,10 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
     let roster = shop.roster()?;
     let mut all_ready = true;
     let mut ready = Vec::new();
+    let catalogs = shop.ready_catalogs(&roster).await;
     say(format_args!("{:<10} {:<8} {:<28} {:<12} STATE", "NAME", "PID", "URL", "UPTIME"));
     for member in roster.members().iter().filter(|member| !shop.only_here || shop.is_on_this_machine(member)) {
-        let (line, is_ready) = shop.describe(member).await;
+        let (line, is_ready) = shop.describe(member, stand_in(&catalogs, &member.name)).await;
         say(line);
         all_ready &= is_ready;
         ready.extend(is_ready.then(|| member.clone()));
@@ -36,13 +38,15 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
 }
 
 impl Shop {
-    async fn describe(&self, member: &Member) -> (String, bool) {
+    async fn describe(&self, member: &Member, stand_in: Option<&str>) -> (String, bool) {
         let (name, url) = (&member.name, member.url());
         let is_supervised = self.run_dir.supervisor(name).is_some();
         let line = |pid: &str, uptime: &str, state: &str| format!("{name:<10} {pid:<8} {url:<28} {uptime:<12} {state}");
+        let stopped = stand_in.map(|stand_in| format!("stopped, and {stand_in} stands in"));
         if !self.is_on_this_machine(member) {
             let reason = self.not_ready(member).await;
             let state = reason.as_ref().map_or_else(|| "ready".into(), |error| format!("not ready: {error}"));
+            let state = stopped.filter(|_| reason.is_some()).unwrap_or(state);
             return (line("-", "-", &format!("{state} (another machine)")), reason.is_none());
         }
         let Some(pid) = self.run_dir.replica(name) else {
@@ -50,7 +54,7 @@ impl Shop {
             if !is_supervised && self.not_ready(member).await.is_none() {
                 return (line("-", "-", "ready (not started by `bookend up`)"), true);
             }
-            let state = if is_supervised { "about to be restarted" } else { "stopped" };
+            let state = if is_supervised { "about to be restarted" } else { stopped.as_deref().unwrap_or("stopped") };
             return (line("-", "-", state), false);
         };
         let uptime = self.state(member).await.map(|state| Duration::from_secs(state.uptime_ms / 1000));

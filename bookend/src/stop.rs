@@ -4,7 +4,7 @@ use crate::autostart;
 use crate::machines::{names_other_machines, reached};
 use crate::out::{say, say_of, warn};
 use crate::shop::Shop;
-use cluster::{ReplicaName, Tier};
+use cluster::{Member, ReplicaName, Tier};
 use futures::future::join_all;
 use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
@@ -15,8 +15,32 @@ use std::time::{Duration, Instant};
 pub(crate) const STOPS_WITHIN: Duration = Duration::from_secs(10);
 const POLL: Duration = Duration::from_millis(50);
 
-/// Stops the shop on all its machines, or one replica.
-pub(crate) async fn down(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(), Fatal> {
+/// Stops these replicas one after the other. Without any, it stops the shop on all its machines.
+pub(crate) async fn down(shop: &Shop, replicas: &[ReplicaName]) -> Result<(), Fatal> {
+    let is_stopping = |catalog: &Member| match replicas {
+        [] => !shop.only_here || shop.is_on_this_machine(catalog),
+        named => named.contains(&catalog.name),
+    };
+    shop.announce_closing(is_stopping).await;
+    if replicas.is_empty() {
+        return down_anywhere(shop, None).await;
+    }
+    let mut errors = Vec::new();
+    for tier in Tier::START_ORDER.into_iter().rev() {
+        for replica in replicas.iter().filter(|replica| replica.tier() == tier) {
+            errors.extend(down_anywhere(shop, Some(replica)).await.err());
+        }
+    }
+    // Another machine has said this itself.
+    for catalog in replicas.iter().filter(|name| name.tier() == Tier::Catalog && shop.machine_of(name).is_none()) {
+        shop.describe_handover(catalog).await;
+    }
+    let last = errors.pop();
+    errors.iter().for_each(warn);
+    last.map_or(Ok(()), Err)
+}
+
+async fn down_anywhere(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(), Fatal> {
     if let Some((replica, machine)) = replica.and_then(|replica| Some((replica, shop.machine_of(replica)?))) {
         return machine.bookend(&["down", replica.as_str()]).await;
     }
@@ -103,6 +127,7 @@ impl Shop {
     pub(crate) async fn stop_for_restart(&mut self) -> Result<(), Fatal> {
         self.inherit_settings();
         let roster = self.roster()?;
+        self.announce_closing(|catalog| !self.only_here || self.is_on_this_machine(catalog)).await;
         let others = self.other_machines(&roster);
         let results = join_all(others.iter().map(|machine| machine.bookend(&["down"]))).await;
         // A machine that is off is no obstacle.

@@ -1,12 +1,12 @@
 //! Changes gift cards and limited codes, in the steps that `crates/stock/src/balances.rs` explains.
 //!
-//! The catalog with the first name decides about all balances. Each change needs every catalog anyway, so spreading them would
-//! keep no card usable. Catalogs that share a PostgreSQL have no peers: each of them decides, and the database keeps them apart.
+//! The catalog with the first name decides about all balances, or its stand-in. Each change needs every catalog that has not
+//! handed over, so spreading them would keep no card usable. Catalogs that share a PostgreSQL have no peers: each of them decides,
+//! and the database keeps them apart.
 
-use crate::peers::{Peers, REQUEST_TIMEOUT};
+use crate::peers::Peers;
 use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::{OrderId, Problem, ProblemKind};
-use futures::future::join_all;
 use std::time::Duration;
 use stock::command::Command;
 use tokio::time::{sleep, timeout};
@@ -14,6 +14,8 @@ use wire::balance::BalanceStates;
 
 /// Maximum wait until all catalogs have an entry.
 const SPREAD_TIMEOUT: Duration = Duration::from_secs(2);
+/// Maximum wait for the push of an entry, before the peers are asked. One of them may have stopped meanwhile.
+const PUSH_WAIT: Duration = Duration::from_millis(300);
 /// Pause before the peers are asked again for an entry that a third catalog has to send them.
 const PAUSE: Duration = Duration::from_millis(20);
 
@@ -25,8 +27,10 @@ pub(crate) async fn change(
     peers: &Peers,
     request: BalanceRequest,
 ) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
-    if let Some(first) = peers.fleet.members().iter().find(|peer| peer.name < peers.me.name) {
-        let detail = format!("{} decides about gift cards", first.name);
+    let first = peers.fleet.members().iter().map(|peer| &peer.name).fold(&peers.me.name, Ord::min).as_str();
+    peers.load_names().await?;
+    if !peers.acts_for(first) {
+        let detail = format!("{first} or its stand-in decides about gift cards");
         return Err(Problem::definite(421, ProblemKind::DecidedElsewhere, detail));
     }
     // This catalog may have lost its disk. And while a peer is down, nothing should be written that can't be confirmed.
@@ -35,7 +39,9 @@ pub(crate) async fn change(
         check_cancellation(peers, order).await?;
     }
     let changes = request.changes.clone();
+    let duty = peers.begin_duty(first).await?;
     let decisions = peers.replica.execute(Command::ChangeBalances(request)).await?.balances();
+    drop(duty);
     let unconfirmed = |problem: Problem| Problem::uncertain(503, ProblemKind::BalancesUnavailable, problem.detail);
     // Also after a repetition, because the first request may have given up at this point.
     if decisions.iter().any(Result::is_ok) {
@@ -67,26 +73,22 @@ async fn check_cancellation(peers: &Peers, order: OrderId) -> Result<(), Problem
 }
 
 async fn read_all_journals(peers: &Peers) -> Result<(), Problem> {
-    let read = async |peer: &cluster::Member| {
-        // A customer is waiting, so a peer that is known to be down is not asked.
-        let is_read = !peers.fleet.is_down(&peer.name)
-            && timeout(REQUEST_TIMEOUT, peers.links.catch_up_with(peer)).await.is_ok_and(|result| result.is_ok());
-        is_read.then_some(()).ok_or_else(|| unavailable(&format!("{} is not responding", peer.name)))
-    };
-    join_all(peers.fleet.members().iter().map(read)).await.into_iter().collect()
+    peers.read_all_journals_quickly().await.map_err(|peer| unavailable(&format!("{peer} is not responding")))
 }
 
-/// Waits until every peer has all entries that this catalog has now, and then reads their journals.
+/// Waits until every active peer has all entries that this catalog has now, and then reads their journals. A stopped peer gets
+/// them before it has its journal back.
 async fn spread_journals(peers: &Peers) -> Result<(), Problem> {
-    let names = peers.links.peers();
+    let names = || -> Vec<String> { peers.active_peers().iter().map(|peer| peer.name.to_string()).collect() };
     let published = peers.replica.published();
     let have_all = || {
+        let names = names();
         let copies = |actor, seq| peers.replica.copies(names.iter().map(String::as_str), actor, seq);
         published.held.heads.iter().all(|(actor, head)| copies(*actor, head.seq) == names.len())
     };
     let spread = async {
         if let Some(me) = published.me {
-            peers.replica.wait_for_copies(&names, me, published.seq(me), SPREAD_TIMEOUT).await;
+            peers.replica.wait_for_copies(&names(), me, published.seq(me), PUSH_WAIT).await;
         }
         while !have_all() {
             // Their answers also say what they have.

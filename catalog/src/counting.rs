@@ -9,6 +9,7 @@
 //!    (`catalog/src/store/tables/unpacked.rs`). A sale does not change that sum, so the shop can keep selling during a count.
 //! 3. `stock::Shelf::book_count` records the difference, only once for each form or file.
 
+use crate::handover::Duty;
 use crate::seller::Seller;
 use crate::store::UnpackedOrders;
 use domain::note::Note;
@@ -58,7 +59,11 @@ impl Counting {
     ///
     /// # Errors
     /// If a catalog does not answer, or the data can't be read. The stock is unchanged, but orders may have lost their missing copies.
-    pub(crate) async fn count(&self, request: CountRequest) -> Result<BTreeMap<ItemId, CountOutcome>, Problem> {
+    pub(crate) async fn count(
+        &self,
+        request: CountRequest,
+        duty: &Duty<'_>,
+    ) -> Result<BTreeMap<ItemId, CountOutcome>, Problem> {
         let CountRequest { key, books, force, cause } = request;
         let _turn = self.turn.lock().await;
         self.seller.read_all_journals(force).await?;
@@ -78,7 +83,7 @@ impl Counting {
             };
             if let CountOutcome::Booked(booked) = outcome {
                 // First, because a repetition stops at the reference of the command.
-                self.record_losses(item, booked.missing(), &cause).await?;
+                self.record_losses(item, booked.missing(), &cause, duty).await?;
                 let command = Command::BookCount { item, difference: booked.difference(), reference };
                 commands.insert(item, command.caused(cause.clone()));
             }
@@ -91,7 +96,7 @@ impl Counting {
     }
 
     /// Takes the `missing` copies of a book away from the orders that hold them, so that no customer is told of them.
-    async fn record_losses(&self, item: ItemId, missing: u64, cause: &Cause) -> Result<(), ReadError> {
+    async fn record_losses(&self, item: ItemId, missing: u64, cause: &Cause, duty: &Duty<'_>) -> Result<(), ReadError> {
         if missing == 0 {
             return Ok(());
         }
@@ -107,7 +112,7 @@ impl Counting {
                 cents: 0,
             };
             // Only a forced count gets this far without the catalog that sold the order.
-            if let Err(error) = self.seller.update_at_seller(request).await {
+            if let Err(error) = self.seller.update_at_seller(request, duty).await {
                 tracing::warn!(%item, %error, "an order still holds a copy that was missing from the stock count; count the book again");
             }
         }

@@ -43,12 +43,12 @@ impl ChangedBooks {
         follow(&mut self.spreading)
     }
 
-    /// Records the changes of these books at the replica with the actor `me`.
-    pub(crate) fn note<'a>(&self, me: ActorId, books: impl Iterator<Item = &'a Book> + Clone) {
+    /// Records the changes of these books at the replica that writes these `journals`.
+    pub(crate) fn note<'a>(&self, journals: &[ActorId], books: impl Iterator<Item = &'a Book> + Clone) {
         for pending in &self.spreading {
             pending.post(books.clone().map(|book| (book.state.id, ())));
         }
-        let remembered = books.filter(|book| !book.is_new && book.changed_by.contains(&me));
+        let remembered = books.filter(|book| !book.is_new && journals.iter().any(|own| book.changed_by.contains(own)));
         for pending in &self.caches {
             pending.post(remembered.clone().map(|book| (book.state.id, book.state.clone())));
         }
@@ -111,7 +111,7 @@ mod tests {
         let (cache, spreading) = (changes.for_cache(), changes.for_spreading());
         let book = |id, by, is_new| Book { is_new, changed_by: [by].into(), ..Book::absent(ItemId(id)) };
         let books = [book(1, me, true), book(2, me, false), book(3, other, false)];
-        changes.note(me, books.iter());
+        changes.note(&[me], books.iter());
         assert_eq!(cache.take(10).into_keys().collect::<Vec<_>>(), [ItemId(2)]);
         assert_eq!(spreading.take(2).into_keys().collect::<Vec<_>>(), [ItemId(1), ItemId(2)]);
         assert_eq!(spreading.take(2).into_keys().collect::<Vec<_>>(), [ItemId(3)]);

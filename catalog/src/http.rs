@@ -7,6 +7,7 @@ mod changes;
 mod counts;
 mod covers;
 mod currency;
+mod handover;
 mod imports;
 mod items;
 mod listing;
@@ -20,6 +21,7 @@ mod supplier_lists;
 use crate::counting::Counting;
 use crate::currency::Currency;
 use crate::finder::Finder;
+use crate::handover::Handovers;
 use crate::imports::Imports;
 use crate::peers::Peers;
 use crate::retirement::Retirements;
@@ -43,6 +45,7 @@ pub(crate) struct AppState {
     pub(crate) store: Store,
     pub(crate) peers: Peers,
     pub(crate) retirements: Retirements,
+    pub(crate) handovers: Handovers,
     pub(crate) finder: Finder,
     pub(crate) imports: Imports,
     pub(crate) currency: Currency,
@@ -69,7 +72,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal(paths::SELL).body_up_to(BATCH_BYTES).post(sales::sell).example(examples::SALES),
     ];
     let journal = replica::endpoints::<CatalogTables>(&["/item/propagate", "/item/propagate/{id}"]);
-    [frequent, journal, replica::export_endpoints(), books(), sales(), balances(), imports(), operators()]
+    [frequent, journal, replica::export_endpoints(), books(), sales(), balances(), imports(), handovers(), operators()]
         .into_iter()
         .flatten()
         .collect()
@@ -115,6 +118,7 @@ fn books() -> Vec<Endpoint> {
         internal(paths::NEWEST).get(reads::newest),
         internal(paths::RELATED).get(reads::related),
         internal(paths::HOLDERS).get(reads::holders),
+        internal(paths::READ_REACHABLE).post(reads::reachable).example("[4294967000]"),
         internal(paths::READ_ISBNS).body_up_to(BATCH_BYTES).post(reads::by_isbn).example(r#"["9799999999990"]"#),
         internal(paths::READ_OFFERS).post(reads::offers).example(r#"["9799999999990"]"#),
         internal(paths::READ_CODES).post(reads::by_code).example(r#"["a-17"]"#),
@@ -193,6 +197,14 @@ fn imports() -> Vec<Endpoint> {
         internal(paths::BEGIN_COVERS).post(imports::begin_covers),
         internal(paths::NEXT_COVERS).post(imports::next_covers).example(r#"[{"item":4294967000,"error":null}]"#),
         internal(paths::IMPORT_PARTS).body_up_to(wire::import::PART_BYTES).put(imports::take).example("id,title\n"),
+    ]
+}
+
+fn handovers() -> Vec<Endpoint> {
+    vec![
+        internal(paths::STAND_IN).post(handover::stand_in).example(r#""catalogZ""#),
+        internal(paths::HAND_BACK).post(handover::hand_back).example(r#"{"from":"catalogZ","journals":{}}"#),
+        internal(paths::CLOSING).post(handover::closing),
     ]
 }
 

@@ -108,9 +108,13 @@ impl Imports {
         Self { inner: Arc::new(inner) }
     }
 
-    /// Whether it is this import's turn in the whole shop. If so, it keeps the turn for a while.
-    pub(crate) fn is_turn_of(&self, import: Uuid) -> bool {
-        self.line().ask(import, Instant::now())
+    /// Whether it is this import's turn in the whole shop. If so, it keeps the turn for a while. `handover` is when the queue
+    /// last came to this catalog.
+    pub(crate) fn is_turn_of(&self, import: Uuid, is_running: bool, handover: Option<Instant>) -> bool {
+        let mut line = self.line();
+        let now = Instant::now();
+        let is_open = handover.is_none_or(|handover| line.take_over(handover, now));
+        (is_open || is_running) && line.ask(import, now)
     }
 
     /// Removes this import from the queue.

@@ -1,10 +1,10 @@
 //! The catalog tier: books and their stock.
 //!
 //! The pure crate `stock` decides, and `book_files` reads and writes CSV, Excel and ONIX. This crate has [`seller`], for sales that
-//! need other replicas; [`counting`], for counts of the shelf; [`spread`], which rebalances the stock; [`retirement`], which takes
-//! over the units of lost replicas; [`finder`], the search index; [`covers`], images of covers; [`imports`], imports from the desk;
-//! [`http`], the endpoints; [`currency`], the shop's currency; [`store`], the data; [`transfer`], which copies them to another
-//! database; and [`cli`], the commands.
+//! need other replicas; [`counting`], for counts of the shelf; [`spread`], which rebalances the stock; [`handover`], for planned
+//! stops; [`retirement`], which takes over the units of lost replicas; [`finder`], the search index; [`covers`], images of covers;
+//! [`imports`], imports from the desk; [`http`], the endpoints; [`currency`], the shop's currency; [`store`], the data;
+//! [`transfer`], which copies them to another database; and [`cli`], the commands.
 
 mod balances;
 mod cli;
@@ -15,6 +15,7 @@ mod field_changes;
 mod finder;
 mod followers;
 mod frontend_updates;
+mod handover;
 mod http;
 mod imports;
 mod loader;

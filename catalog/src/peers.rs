@@ -1,21 +1,25 @@
 //! The other catalogs: which can be asked for units, and the requests to them.
 
+use crate::handover::Duties;
 use crate::store::{CatalogTables, Store};
-use cluster::Member;
-use domain::ItemId;
+use cluster::{Member, ReplicaName};
+use domain::{ItemId, ProblemKind};
+use futures::future::join_all;
 use journal::ActorId;
 use placement::home;
 use replica::{CatchUpError, Links, ReadError, Replica};
 use serde::{Serialize, de::DeserializeOwned};
+use serve::stand_in::CatalogRouter;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 use stock::TransferRequest;
 use stock::command::TransferAnswer;
 use wire::paths;
 
 /// Timeout of a request to a peer.
-pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
 /// Maximum wait until the peers have the entries of this replica.
 const PROPAGATION_WAIT: Duration = Duration::from_millis(500);
 /// A peer that lacks more entries than this is not waited for. It may have a full disk, and would hold up every batch of an import.
@@ -32,9 +36,55 @@ pub(crate) struct Peers {
     pub(crate) links: Links<CatalogTables>,
     pub(crate) fleet: Fleet,
     pub(crate) caller: Caller,
+    pub(crate) router: CatalogRouter,
+    pub(crate) duties: Arc<Duties>,
 }
 
 impl Peers {
+    pub(crate) fn peer(&self, name: &str) -> Option<&Member> {
+        self.fleet.members().iter().find(|peer| peer.name.as_str() == name)
+    }
+
+    /// Reads every entry that was written before this call. A stopped peer's entries come from its stand-in.
+    ///
+    /// # Errors
+    /// The name of a peer that could not be read. The others have been.
+    pub(crate) async fn read_all_journals(&self) -> Result<(), ReplicaName> {
+        self.read_active_peers(|peer| async move { self.links.catch_up_with(peer).await.is_ok() }).await
+    }
+
+    /// Like [`Self::read_all_journals`], for a customer who is waiting: a peer that is known to be down is not asked.
+    pub(crate) async fn read_all_journals_quickly(&self) -> Result<(), ReplicaName> {
+        let read = |peer| async move {
+            let catch_up = tokio::time::timeout(REQUEST_TIMEOUT, self.links.catch_up_with(peer));
+            !self.fleet.is_down(&peer.name) && catch_up.await.is_ok_and(|result| result.is_ok())
+        };
+        self.read_active_peers(read).await
+    }
+
+    async fn read_active_peers<'a, F: Future<Output = bool>>(
+        &'a self,
+        read: impl Fn(&'a Member) -> F,
+    ) -> Result<(), ReplicaName> {
+        let mut is_read: BTreeMap<&ReplicaName, bool> = BTreeMap::new();
+        // The journals of one peer may show that another one has stopped, or is back.
+        loop {
+            // Without the names, no peer counts as stopped, which is the safe side.
+            drop(self.load_names().await);
+            let (asked, unasked): (Vec<_>, Vec<_>) =
+                self.active_peers().into_iter().partition(|peer| is_read.contains_key(&peer.name));
+            if unasked.is_empty() {
+                return asked.iter().find(|peer| !is_read[&peer.name]).map_or(Ok(()), |peer| Err(peer.name.clone()));
+            }
+            let mut reads = Vec::new();
+            for peer in &unasked {
+                reads.push(read(peer));
+            }
+            let results = join_all(reads).await;
+            is_read.extend(unasked.iter().map(|peer| &peer.name).zip(results));
+        }
+    }
+
     /// Returns the peer with this actor, unless it is down.
     ///
     /// Only a peer itself knows its actor. It is asked if it has not reported it yet.
@@ -58,15 +108,21 @@ impl Peers {
         if self.is_replaced(actor, name) { format!("the lost data of {name}") } else { name.clone() }
     }
 
-    /// The actors that no replica uses any more, with their former replicas.
-    pub(crate) async fn replaced_actors(&self) -> Result<BTreeMap<ActorId, String>, ReadError> {
+    /// The journals whose writer no replica uses any more, each with the replica to retire.
+    pub(crate) async fn stranded_journals(&self) -> Result<BTreeMap<ActorId, String>, ReadError> {
         let incarnations = self.store.incarnations().await?;
-        Ok(incarnations.into_iter().filter(|(actor, name)| self.is_replaced(*actor, name)).collect())
+        let published = self.replica.published();
+        let stranded = |journal: &ActorId| {
+            let keeper = published.held.keeper_of(*journal);
+            let name = incarnations.get(&keeper).filter(|name| self.is_replaced(keeper, name))?;
+            Some((*journal, name.clone()))
+        };
+        Ok(incarnations.keys().filter_map(stranded).collect())
     }
 
     /// Whether replica `name`, which was `actor`, has another actor now or was removed from env.cfg. A replica that has not
     /// answered since this process started may still be `actor`.
-    fn is_replaced(&self, actor: ActorId, name: &str) -> bool {
+    pub(crate) fn is_replaced(&self, actor: ActorId, name: &str) -> bool {
         if self.replica.published().me == Some(actor) {
             // With shared tables, all replicas use this actor.
             return false;
@@ -74,19 +130,13 @@ impl Peers {
         if name == self.me.name.as_str() {
             return self.replica.published().me.is_some_and(|me| me != actor);
         }
-        let is_member = self.fleet.members().iter().any(|peer| peer.name.as_str() == name);
-        !is_member || self.replica.actor_of(name).is_some_and(|now| now != actor)
+        self.peer(name).is_none() || self.replica.actor_of(name).is_some_and(|now| now != actor)
     }
 
     /// The home of `item` among all replicas in env.cfg, up or not.
     pub(crate) fn home_of(&self, item: ItemId) -> &Member {
-        self.home_of_key(&item.key())
-    }
-
-    /// The home of a key among all replicas in env.cfg, up or not.
-    pub(crate) fn home_of_key(&self, key: &[u8]) -> &Member {
-        let peers = self.fleet.members().iter();
-        home::home_among(key, peers.chain([&self.me]), |member| member.name.as_str()).unwrap_or(&self.me)
+        let catalogs = self.fleet.members().iter().chain([&self.me]);
+        home::home_among(&item.key(), catalogs, |member| member.name.as_str()).unwrap_or(&self.me)
     }
 
     /// The peers that can give units now, by their actors.
@@ -115,7 +165,12 @@ impl Peers {
         giver: &Member,
         requests: &[TransferRequest],
     ) -> Result<Vec<TransferAnswer>, CatchUpError> {
-        let answers: Vec<TransferAnswer> = self.post(giver, paths::TRANSFERS, requests).await?;
+        let answers: Result<Vec<TransferAnswer>, _> = self.post(giver, paths::TRANSFERS, requests).await;
+        if matches!(&answers, Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::HandedOver) {
+            // Its journal names the catalog that has the units now.
+            self.links.catch_up_with(giver).await?;
+        }
+        let answers = answers?;
         if answers.contains(&TransferAnswer::Given) || answers.contains(&TransferAnswer::Few) {
             self.links.catch_up_with(giver).await?;
         }

@@ -4,6 +4,8 @@
 //! ends the journals, adopts the sales that only orders name, and inherits the remaining units. The order matters: units can't
 //! be sold before they are inherited. Every step can be repeated without effect, so an interrupted retirement is simply run
 //! again.
+//!
+//! A stand-in that loses its data may lose the last entries of the journals that it wrote for others. Those are retired with it.
 
 mod alarm;
 mod gone;
@@ -16,11 +18,12 @@ pub(crate) use gone::named;
 pub(crate) use replaced::{ReplacedData, retire_replaced};
 pub(crate) use takeover::Takeover;
 
+use crate::handover::hand_back;
 use crate::peers::Peers;
 use crate::store::Adoption;
 use cluster::Member;
 use domain::{Problem, ProblemKind};
-use gone::{Answers, UnusedActors};
+use gone::UnusedActors;
 use journal::ActorId;
 use plan::{Plan, TakeoverInputs, plan};
 use std::collections::BTreeSet;
@@ -28,6 +31,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Mutex;
 use wire::evidence::one_for_each_order;
+use wire::handover::HandBack;
+use wire::paths;
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Maximum wait for another retirement at this replica: one call takes about two seconds.
@@ -63,17 +68,25 @@ impl Retirements {
         let Ok(_turn) = tokio::time::timeout(TURN, self.turn.lock()).await else {
             return Err(refused("another retirement is under way here; wait for it to finish"));
         };
-        let answers = Answers::read_all_journals(&self.peers, request).await?;
-        let gone = UnusedActors::find(&self.peers, &answers, request).await?;
-        if gone.group.contains(&self.peers.replica.published().me.ok_or_else(starting)?) {
+        let mut gone = UnusedActors::find(&self.peers, request).await?;
+        let published = self.peers.replica.published();
+        let me = published.me.ok_or_else(starting)?;
+        let is_retired_with_stand_in = gone.group.contains(&me) && published.held.writer_of(me) != me;
+        if gone.group.contains(&me) && !is_retired_with_stand_in {
             return Err(refused("no replica is left to take over the units: start another catalog replica first"));
         }
         let last_sales = self.last_sales(&gone, false).await?;
         let Plan { titles, units, sales, lost_deliveries } = self.planned(&gone, &last_sales).await?;
-        let actors = gone.ended();
         if request.dry_run || gone.group.is_empty() {
-            return Ok(Done { actors, titles, units, sales, lost_deliveries, ..Done::default() });
+            return Ok(Done { actors: gone.ended(), titles, units, sales, lost_deliveries, ..Done::default() });
         }
+        if is_retired_with_stand_in {
+            self.peers.replica.become_new_actor().await?;
+        }
+        if !gone.stand_ins.is_empty() {
+            gone = self.recall_journals(&gone, request).await?;
+        }
+        let actors = gone.ended();
         let (last, Plan { lost_deliveries, .. }) = self.final_sales(&gone).await?;
         if !lost_deliveries.is_empty() {
             // After a restore, no operator sees the result of the call.
@@ -92,6 +105,23 @@ impl Retirements {
             .run(&ends, last, &request.by, &mut done)
             .await?;
         Ok(done)
+    }
+
+    /// Makes the stand-ins stop writing the journals that are to be retired, and reads where these end.
+    async fn recall_journals(&self, gone: &UnusedActors, request: &RetirementRequest) -> Result<UnusedActors, Problem> {
+        for (journal, stand_in) in &gone.stand_ins {
+            let recall = HandBack { from: self.peers.me.name.to_string(), journals: [(*journal, *journal)].into() };
+            match self.peers.peer(stand_in) {
+                Some(peer) => self.peers.caller.post(peer, paths::HAND_BACK, &recall, TURN).await?,
+                None => hand_back(&self.peers, &recall).await?,
+            }
+        }
+        let gone = UnusedActors::find(&self.peers, request).await?;
+        if gone.stand_ins.is_empty() {
+            Ok(gone)
+        } else {
+            Err(refused("a catalog is handing over; try again in a moment"))
+        }
     }
 
     /// Reads the last sales again after the order replicas have stopped accepting sales of these actors, and plans with them.

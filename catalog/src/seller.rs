@@ -10,7 +10,8 @@
 //! enough. The state machine in [`stock::peer_sales`] chooses these steps.
 //!
 //! If the peer is down, we can't take its units, because it may have sold them. Nor can we say "sold out", because it
-//! may not have. The refusal is then [`Refused::HeldElsewhere`].
+//! may not have. The refusal is then [`Refused::HeldElsewhere`]. A peer that is stopped on purpose hands its units over
+//! first ([`crate::handover`]).
 
 mod steps;
 
@@ -23,7 +24,7 @@ use journal::ActorId;
 use replica::WriteError;
 use serve::KeyedLock;
 use std::collections::BTreeMap;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 use stock::command::{Command, Lack, NotSold, TransferAnswer};
 use stock::peer_sales::{Ask, ForwardOutcome, Gathered, Gathering, PeerSaleStep, SaleWithPeers};
 use stock::{AdjustError, TransferMode};
@@ -31,6 +32,9 @@ use wire::paths;
 
 /// Maximum attempts of a stock change while units move between replicas.
 const TRIES: u32 = 6;
+/// Pause before a stock change asks again for units that are being handed over.
+const HANDOVER_PAUSE: Duration = Duration::from_millis(100);
+const MOVING: &str = "the units are moving between replicas; try again in a moment";
 
 /// Sells and changes stock, with units of the peers if necessary. Cheap to clone.
 #[derive(Clone)]
@@ -103,6 +107,10 @@ impl Seller {
                     peer_sale.sent(holder, sent, seen)
                 }
                 PeerSaleStep::Done(sold) => return sold.map(|sale| *sale),
+                // The order replica asks again, and the units have arrived at their next holder by then.
+                PeerSaleStep::Away { .. } if self.peers.is_handing_over() => {
+                    return Err(Refused::NotNow { status: 503, reason: MOVING.into() });
+                }
                 PeerSaleStep::Away { item, holder } => {
                     return Err(Refused::HeldElsewhere { item, holder: self.peers.name_of(holder).await });
                 }
@@ -182,17 +190,16 @@ impl Seller {
     /// # Errors
     /// If a peer does not answer, unless `force` is set: it may have sold some units.
     pub(crate) async fn read_all_journals(&self, force: bool) -> Result<(), Problem> {
-        for peer in self.peers.fleet.members() {
-            if self.peers.links.catch_up_with(peer).await.is_err() && !force {
+        match self.peers.read_all_journals().await {
+            Err(peer) if !force => {
                 let detail = format!(
-                    "{} is not responding, and it may have sold some of these units; try again when it is up, or use \
-                     delta, or force=true to count without it",
-                    peer.name
+                    "{peer} is not responding, and it may have sold some of these units; try again when it is up, or \
+                     use delta, or force=true to count without it"
                 );
-                return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));
+                Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail))
             }
+            Ok(()) | Err(_) => Ok(()),
         }
-        Ok(())
     }
 
     async fn adjust_one(&self, item: ItemId, command: Command) -> Result<(), Problem> {
@@ -215,7 +222,12 @@ impl Seller {
                     }
                 }
             }
-            for (item, holder) in self.gather(lacks).await {
+            let unreachable = self.gather(lacks).await;
+            if !unreachable.is_empty() && self.peers.is_handing_over() {
+                tokio::time::sleep(HANDOVER_PAUSE).await;
+                continue;
+            }
+            for (item, holder) in unreachable {
                 commands.remove(&item);
                 let holder = self.peers.name_of(holder).await;
                 failures.insert(item, Refused::HeldElsewhere { item, holder }.problem());
@@ -224,11 +236,7 @@ impl Seller {
                 break;
             }
         }
-        let moving = Problem::definite(
-            503,
-            ProblemKind::UnitsMoving,
-            "the units are moving between replicas; try again in a moment",
-        );
+        let moving = Problem::definite(503, ProblemKind::UnitsMoving, MOVING);
         failures.extend(commands.into_keys().map(|item| (item, moving.clone())));
         failures
     }
@@ -259,8 +267,8 @@ impl Seller {
 
     async fn lack(&self, item: ItemId, held: u64, required: u64) -> Result<Lack, Problem> {
         let book = self.peers.store.book(item).await?;
-        let me = self.peers.replica.published().me;
-        let holders = book.map_or_else(Vec::new, |book| book.holders(me));
+        let published = self.peers.replica.published();
+        let holders = book.map_or_else(Vec::new, |book| book.holders(published.me, &published.held));
         Ok(Lack { item, held, required, holders })
     }
 }

@@ -6,6 +6,7 @@ use crate::currency::{Currency, check_currency, named_currency};
 use crate::finder::{Finder, Keeper};
 use crate::followers::ChangedBooks;
 use crate::frontend_updates::push_to_frontend;
+use crate::handover::{Duties, Handovers, follow_handovers, keep_taking_back, take_back};
 use crate::http::{self, AppState};
 use crate::imports::{Imports, SettingsSource};
 use crate::peers::Peers;
@@ -17,6 +18,7 @@ use crate::totals::Totals;
 use cluster::{Member, Tier};
 use replica::{Links, Replica, Setup, SizeLimit};
 use serve::command_line::{Fatal, ReplicaConfig};
+use serve::stand_in::CatalogRouter;
 use serve::{Caller, Fleet, Limits, Readiness, Server, clock, task};
 use std::sync::Arc;
 use std::time::Duration;
@@ -55,8 +57,11 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
         links,
         fleet,
         caller: caller.clone(),
+        router: CatalogRouter::new(&caller, &of(Tier::Catalog)),
+        duties: Arc::new(Duties::new(&replica.published().held)),
     };
     let retirements = Retirements::new(peers.clone(), of(Tier::Order));
+    let handovers = Handovers::new(peers.clone(), readiness.clone(), retirements.clone());
     let finder = Finder::new();
     let directory = paths.replica_dir(&member.name);
     let index = directory.join("search");
@@ -74,6 +79,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
         store,
         peers: peers.clone(),
         retirements,
+        handovers: handovers.clone(),
         finder,
         imports,
         currency: currency.clone(),
@@ -89,11 +95,12 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     for (follower, frontend) in frontends {
         task::spawn(push_to_frontend(follower, frontend, caller.clone(), all_frontends.clone()));
     }
-    task::spawn(return_to_service(peers.clone(), stranded, currency, readiness));
+    task::spawn(return_to_service(peers.clone(), stranded, currency, handovers.clone(), readiness));
+    task::spawn(follow_handovers(peers.clone()));
     task::spawn(retire_replaced(replaced, peers.clone()));
     let repair = task::spawn(repair_covers(peers.clone()));
     let spreading = task::spawn(spread(peers, to_spread));
-    bound.run().await?;
+    bound.run_with_drain(Box::pin(handovers.hand_over())).await?;
 
     spreading.abort();
     repair.abort();
@@ -107,7 +114,13 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
 ///
 /// Its own books are enough if no peer answers. Without any books it stays unready until it has a book or has read all peers,
 /// because it would answer "no such book" to every request.
-async fn return_to_service(peers: Peers, stranded: StrandedUnits, currency: Currency, readiness: Readiness) {
+async fn return_to_service(
+    peers: Peers,
+    stranded: StrandedUnits,
+    currency: Currency,
+    handovers: Handovers,
+    readiness: Readiness,
+) {
     readiness.hold("catching-up", "catching up with the other replicas");
     readiness.release("starting");
     loop {
@@ -118,7 +131,9 @@ async fn return_to_service(peers: Peers, stranded: StrandedUnits, currency: Curr
             }
         }
         let stocked = peers.store.last_id().await.is_ok_and(|id| id.is_some());
-        if stocked || (!answering.is_empty() && answering.len() == peers.fleet.members().len()) {
+        let has_read_all =
+            peers.load_names().await.is_ok() && peers.active_peers().iter().all(|peer| answering.contains(peer));
+        if stocked || (!answering.is_empty() && has_read_all) {
             currency.settle(&peers, &answering).await;
             break;
         }
@@ -129,7 +144,10 @@ async fn return_to_service(peers: Peers, stranded: StrandedUnits, currency: Curr
     }
     // Counted before the replica is ready, so that `bookend up` can rely on the alarm about stranded units.
     stranded.count().await;
+    // Last, because from here on no other catalog packs this one's orders.
+    take_back(&handovers).await;
     readiness.release("catching-up");
+    task::spawn(keep_taking_back(handovers));
     stranded.keep_counting().await;
 }
 
@@ -141,6 +159,8 @@ fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
     readiness.set_detail(Arc::new(move || {
         let detail = CatalogDetail {
             journal: peers.links.detail(),
+            handover: peers.handover_status(),
+            misses_peer: peers.active_peers().iter().any(|peer| peers.fleet.is_down(&peer.name)),
             titles: Some(totals.titles()),
             search: finder.detail(),
             has_sale: finder.has_sale(),

@@ -269,6 +269,11 @@ impl Store {
         self.0.read(move |data| covers::missing_covers(data, after, limit)).await
     }
 
+    /// The orders that `actor` has sold and not taken back, and that another actor has sold too.
+    pub(crate) async fn orders_sold_twice(&self, actor: ActorId) -> Result<Vec<OrderId>, ReadError> {
+        self.0.read(move |data| stranded::sold_twice(data, actor)).await
+    }
+
     /// The units that a retired actor has not taken back, for each order that was sold twice.
     pub(crate) async fn unreturned_units(&self, actor: ActorId) -> Result<Vec<Vec<(String, Reference)>>, ReadError> {
         self.0

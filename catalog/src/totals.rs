@@ -63,11 +63,16 @@ impl Totals {
 }
 
 async fn units_held(peers: &Peers, me: ActorId) -> Result<u64, ReadError> {
-    let (mut after, mut units) = (None, 0);
-    loop {
-        let began = Instant::now();
-        let Some((last, held)) = peers.store.units_after(after, PAGE, me).await? else { return Ok(units) };
-        (after, units) = (Some(last), units + held);
-        tokio::time::sleep(began.elapsed() * RESTS).await;
+    let mut units = 0;
+    for journal in peers.replica.published().held.journals_written_by(me) {
+        let mut after = None;
+        let mut began = Instant::now();
+        while let Some((last, held)) = peers.store.units_after(after, PAGE, journal).await? {
+            after = Some(last);
+            units += held;
+            tokio::time::sleep(began.elapsed() * RESTS).await;
+            began = Instant::now();
+        }
     }
+    Ok(units)
 }

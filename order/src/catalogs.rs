@@ -19,6 +19,7 @@ use order_rules::selling::{Selling, SellingStep, Wait};
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serde::Serialize;
+use serve::stand_in::CatalogRouter;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -39,6 +40,7 @@ pub(crate) struct Catalogs {
     fleet: Fleet,
     homes: Homes,
     caller: Caller,
+    router: CatalogRouter,
     queues: BTreeMap<ReplicaName, BatchQueue<Purchase, Result<CommittedSale, Refused>>>,
     unanswered: Arc<Unanswered<ReplicaName>>,
     started: Instant,
@@ -51,8 +53,9 @@ impl Catalogs {
             (member.name.clone(), BatchQueue::new(caller.clone(), member.clone(), paths::SELL, limits))
         };
         let queues = members.iter().map(queue).collect();
+        let router = CatalogRouter::new(&caller, &members);
         let fleet = Fleet::watch(caller.clone(), members);
-        Self { fleet, homes, caller, queues, unanswered: Arc::default(), started: Instant::now() }
+        Self { fleet, homes, caller, router, queues, unanswered: Arc::default(), started: Instant::now() }
     }
 
     pub(crate) fn ready(&self) -> Vec<Member> {
@@ -136,6 +139,10 @@ impl Catalogs {
     /// # Errors
     /// The refusal of the deciding catalog, or that it does not answer.
     pub(crate) async fn advance_order(&self, path: &str, request: &impl Serialize) -> Result<RecordedSale, Problem> {
+        self.router.retry(|| self.ask_each_to_advance(path, request)).await
+    }
+
+    async fn ask_each_to_advance(&self, path: &str, request: &impl Serialize) -> Result<RecordedSale, Problem> {
         let mut last_error = Problem::definite(
             503,
             ProblemKind::SellerUnavailable,

@@ -234,11 +234,19 @@ impl Coordinator {
         let ids = purchases.iter().map(|purchase| purchase.order).collect();
         let items: BTreeSet<ItemId> =
             purchases.iter().flat_map(|one| one.basket.lines()).map(|line| line.item).collect();
-        let (orders, missing) = self.store.orders_and_demand(ids, Vec::from_iter(items)).await.map_err(unreadable)?;
+        let (orders, mut missing) =
+            self.store.orders_and_demand(ids, Vec::from_iter(items)).await.map_err(unreadable)?;
         self.wait_for_standbys(orders.values()).await.map_err(unreadable)?;
         for purchase in purchases {
             let lines = purchase.basket.lines().iter();
             purchase.reserved = lines.filter_map(|line| Some((line.item, *missing.get(&line.item)?))).collect();
+            // An unconfirmed line takes no units, so the catalog would offer the same copy to the next purchase of this batch.
+            let terms = purchase.terms.as_ref().filter(|_| !orders.contains_key(&purchase.order));
+            for line in purchase.basket.lines() {
+                if terms.is_some_and(|terms| terms.is_unconfirmed(line.item)) {
+                    *missing.entry(line.item).or_default() += u64::from(line.quantity);
+                }
+            }
         }
         Ok(orders)
     }

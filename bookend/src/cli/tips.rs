@@ -5,7 +5,6 @@
 use super::Cli;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{CommandFactory as _, Error};
-use cluster::ReplicaName;
 
 /// Replaces the suggestions of a usage error where we know better.
 pub(super) fn improve(mut error: Error) -> Error {
@@ -59,9 +58,6 @@ fn tip_for_start_option(option: &str) -> Option<&'static str> {
              `frontend_port` or `frontend_ip` in that file, and run `bookend up`. For a public address, use --url"
         }
         "--detach" | "-d" => "`bookend up` always leaves the shop running in the background",
-        _ if option.parse::<ReplicaName>().is_ok() => {
-            "`bookend up` without a name starts every replica that is not running"
-        }
         _ => return None,
     })
 }

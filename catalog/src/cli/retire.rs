@@ -101,7 +101,7 @@ fn show(stranded: &[Stranded]) {
     if by_replica.is_empty() {
         println!("No replica has a former actor: no units are stranded.");
     }
-    for Stranded { actor, replica, end, titles, units } in by_replica.into_values().flatten() {
+    for Stranded { actor, replica, end, titles, units, .. } in by_replica.into_values().flatten() {
         let end = if end.is_empty() { "not retired" } else { end };
         println!("{replica} was actor {actor}: {units} units of {titles} titles ({end})");
     }

@@ -1,6 +1,7 @@
 //! Counts of the shelf, from the desk and from imports.
 
 use super::AppState;
+use super::handover::Home;
 use actix_web::web::{Data, Json};
 use domain::{ItemId, Problem};
 use serve::{Insider, Refusal, input};
@@ -12,6 +13,7 @@ use wire::count::{BookedQuery, CountOutcome, CountRequest, LastCountsQuery, MAX_
 pub(super) async fn count(
     _: Insider,
     app: Data<AppState>,
+    home: input::Query<Home>,
     request: input::Json<CountRequest>,
 ) -> Result<Json<BTreeMap<ItemId, CountOutcome>>, Refusal> {
     let request = request.into_inner();
@@ -20,7 +22,8 @@ pub(super) async fn count(
             format!("a stock count can contain at most {MAX_BOOKS} books, each with at most {MAX_UNITS} copies");
         return Err(Refusal(Problem::invalid("books", detail)));
     }
-    app.counting.count(request).await.map(Json).map_err(Refusal)
+    let duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
+    app.counting.count(request, &duty).await.map(Json).map_err(Refusal)
 }
 
 /// Returns the copies that should stand on the shelf.

@@ -1,6 +1,7 @@
 //! Imports: batches of checked books, and files that operators upload at the desk.
 
 use super::AppState;
+use super::handover::Home;
 use actix_web::HttpResponse;
 use actix_web::web::{Bytes, Data, Json, Path};
 use domain::message::Message;
@@ -30,6 +31,8 @@ pub(super) struct BatchOrigin {
     typed: bool,
     /// The number of the supplier from whose list the books are.
     list: Option<u32>,
+    #[serde(rename = "for")]
+    home: Option<String>,
 }
 
 /// Imports a batch of books. Known books keep their units: for a stock count, the caller sends a count afterwards.
@@ -43,7 +46,10 @@ pub(super) async fn import(
         book.check().map_err(|(field, reason)| Refusal(Problem::invalid(&format!("[{index}].{field}"), reason)))?;
         app.currency.check_price(&format!("[{index}].cost"), book.fields.cost).map_err(Refusal)?;
     }
-    if let Some(book) = books.0.iter().find(|book| app.peers.home_of(book.id).name != app.peers.me.name) {
+    let BatchOrigin { by, typed, list, home } = origin.into_inner();
+    let home = Home { name: home };
+    let home = home.or_me(&app);
+    if let Some(book) = books.0.iter().find(|book| app.peers.home_of(book.id).name.as_str() != home) {
         // If two replicas added a new book, its units would exist twice.
         let home = &app.peers.home_of(book.id).name;
         return Err(Refusal(Problem::definite(
@@ -52,10 +58,11 @@ pub(super) async fn import(
             format!("item {} must be imported on its home catalog, {home}", book.id),
         )));
     }
-    let BatchOrigin { by, typed, list } = origin.into_inner();
     let way = if typed { ChangeKind::Edit } else { list.map_or(ChangeKind::Import, ChangeKind::List) };
     let shelved = Command::Shelve(books.into_inner()).caused(Cause { by, way });
+    let duty = app.peers.begin_duty(home).await?;
     let shelved = app.peers.replica.execute(shelved).await.map(Reply::shelved);
+    drop(duty);
     let shelved = shelved.map_err(|error| Refusal(error.problem()))?;
     // An import must not outrun its propagation. A peer that falls behind pulls the entries that are also being pushed to it, and
     // both have to be read from the disk again, which slows the whole import down.
@@ -65,13 +72,34 @@ pub(super) async fn import(
     Ok(Json(shelved))
 }
 
+#[derive(Deserialize)]
+pub(super) struct TurnQuery {
+    /// Whether the import has had its turn so far.
+    #[serde(default)]
+    running: bool,
+}
+
 /// Whether it is this import's turn, anywhere in the shop. A waiting or running import repeats this request.
-pub(super) async fn turn(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<Json<bool>, Refusal> {
-    Ok(Json(app.imports.is_turn_of(named(&id)?)))
+pub(super) async fn turn(
+    _: Insider,
+    app: Data<AppState>,
+    id: Path<String>,
+    home: input::Query<Home>,
+    query: input::Query<TurnQuery>,
+) -> Result<Json<bool>, Refusal> {
+    let keeper = home.0.or_me(&app);
+    let _duty = app.peers.begin_duty(keeper).await?;
+    Ok(Json(app.imports.is_turn_of(named(&id)?, query.0.running, app.peers.last_handover_of(keeper))))
 }
 
 /// Removes an import from the queue.
-pub(super) async fn leave(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<HttpResponse, Refusal> {
+pub(super) async fn leave(
+    _: Insider,
+    app: Data<AppState>,
+    id: Path<String>,
+    home: input::Query<Home>,
+) -> Result<HttpResponse, Refusal> {
+    let _duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
     app.imports.leaves_line(named(&id)?);
     Ok(HttpResponse::NoContent().finish())
 }

@@ -12,6 +12,7 @@
 //!    page can't buy at a price that the frontend knows to be outdated (`frontend/shop/src/buying/checkout/total.rs`).
 
 use super::AppState;
+use super::handover::Home;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, OperatorName, Problem, ProblemKind};
@@ -19,7 +20,8 @@ use public_api::classic::{Item, Items, Written};
 use replica::ReadError;
 use serde::{Deserialize, Serialize};
 use serve::params::{Params, idempotency_key};
-use serve::{ClassicRefusal, Insider, Operator, Page, Refusal, input};
+use serve::stand_in::Target;
+use serve::{CallError, ClassicRefusal, Insider, Operator, Page, Refusal, input};
 use stock::Fields;
 use stock::command::{Command, MAX_UNITS, Reply};
 use wire::item::{ItemUpdate, StockAdjustment};
@@ -185,12 +187,11 @@ impl TakeStock {
 /// Forwards a stock-take to the book's home, so that two counts at once do not both add the difference.
 async fn take_stock(app: &AppState, take: TakeStock) -> Result<(), Problem> {
     let home = app.peers.home_of(take.item);
-    if home.name == app.peers.me.name {
+    if let Ok(_duty) = app.peers.begin_duty(home.name.as_str()).await {
         return app.seller.take_stock(take.item, take.count, take.force, &take.cause()).await;
     }
-    let answer: Result<(), _> = app.peers.caller.post(home, paths::TAKE_STOCK, &take, HOME_TIMEOUT).await;
-    match answer {
-        Ok(()) => Ok(()),
+    match app.peers.router.call_once(home, |to| post(app, to, paths::TAKE_STOCK, &take)).await {
+        Ok(_) => Ok(()),
         // Not repeated after a timeout: the home may have counted, and the difference would be added twice.
         Err(error) if take.force && error.definite() && app.peers.fleet.is_down(&home.name) => {
             app.seller.take_stock(take.item, take.count, true, &take.cause()).await
@@ -216,17 +217,21 @@ async fn adjust(
     };
     let home = app.peers.home_of(item);
     let adjust = StockAdjustment { item, delta, reference: format!("key-{key}"), by: by.clone() };
-    if home.name == app.peers.me.name {
+    if let Ok(_duty) = app.peers.begin_duty(home.name.as_str()).await {
         return app.seller.adjust(item, delta, adjust.reference, &edited(by)).await;
     }
-    let answer: Result<(), _> = app.peers.caller.post(home, paths::ADJUST_STOCK, &adjust, HOME_TIMEOUT).await;
-    answer.map_err(|error| problem_from_home(&error, &home.name))
+    let answer = app.peers.router.call(home, |to| post(app, to, paths::ADJUST_STOCK, &adjust)).await;
+    answer.map(drop).map_err(|error| problem_from_home(&error, &home.name))
+}
+
+async fn post(app: &AppState, to: Target, path: &str, body: &impl Serialize) -> Result<(), CallError> {
+    app.peers.caller.post(&to.member, &to.path(path), body, HOME_TIMEOUT).await
 }
 
 /// The refusal of the home, or that it did not answer.
-fn problem_from_home(error: &serve::CallError, home: &cluster::ReplicaName) -> Problem {
+fn problem_from_home(error: &CallError, home: &cluster::ReplicaName) -> Problem {
     match error {
-        serve::CallError::Refused { problem, .. } => (**problem).clone(),
+        CallError::Refused { problem, .. } => (**problem).clone(),
         error => {
             let detail = format!("{home}, which manages this book, is not responding; retry with the same key");
             Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, detail) }
@@ -238,9 +243,11 @@ fn problem_from_home(error: &serve::CallError, home: &cluster::ReplicaName) -> P
 pub(super) async fn take_stock_here(
     _: Insider,
     app: Data<AppState>,
+    home: input::Query<Home>,
     take: input::Json<TakeStock>,
 ) -> Result<HttpResponse, Refusal> {
     within("count", take.0.count).map_err(Refusal)?;
+    let _duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
     app.seller.take_stock(take.0.item, take.0.count, take.0.force, &take.0.cause()).await.map_err(Refusal)?;
     Ok(HttpResponse::NoContent().finish())
 }
@@ -248,10 +255,12 @@ pub(super) async fn take_stock_here(
 pub(super) async fn adjust_here(
     _: Insider,
     app: Data<AppState>,
+    home: input::Query<Home>,
     adjust: input::Json<StockAdjustment>,
 ) -> Result<HttpResponse, Refusal> {
     let StockAdjustment { item, delta, reference, by } = adjust.into_inner();
     within("delta", delta.unsigned_abs()).map_err(Refusal)?;
+    let _duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
     app.seller.adjust(item, delta, reference, &edited(&by)).await.map_err(Refusal)?;
     Ok(HttpResponse::NoContent().finish())
 }

@@ -11,6 +11,7 @@ use serde::Deserialize;
 use serve::{Insider, Refusal, input};
 use std::collections::{BTreeMap, BTreeSet};
 use wire::book::CodeMatch;
+use wire::item::ReachableStock;
 
 /// Maximum books in one answer: the largest page, and one more that shows whether there is a next page.
 const MAX_BOOKS: u32 = 1_001;
@@ -177,12 +178,34 @@ pub(super) async fn holders(
         item.parse().map_err(|error: domain::NotValid| Refusal(Problem::invalid("item", error.to_string())))?;
     let book = app.store.book(item).await?;
     let mut holders = BTreeMap::new();
-    for holder in book.iter().flat_map(|book| book.holders(None)) {
-        let own = app.peers.replica.published().me == Some(holder.actor);
+    let published = app.peers.replica.published();
+    for holder in book.iter().flat_map(|book| book.holders(None, &published.held)) {
+        let own = published.me == Some(holder.actor);
         let name = if own { app.peers.me.name.to_string() } else { app.peers.name_of(holder.actor).await };
         *holders.entry(name).or_default() += holder.units;
     }
     Ok(Json(holders))
+}
+
+/// How many copies of these books this catalog could sell now. Unknown books are omitted.
+pub(super) async fn reachable(
+    _: Insider,
+    app: Data<AppState>,
+    items: input::Json<Vec<ItemId>>,
+) -> Result<Json<BTreeMap<ItemId, ReachableStock>>, Refusal> {
+    let published = app.peers.replica.published();
+    let mut stock = BTreeMap::new();
+    for book in app.store.books(items.0).await? {
+        let total = book.total();
+        let mut reachable = total;
+        for holder in book.holders(published.me, &published.held) {
+            if app.peers.peer_by_actor(holder.actor).await.is_none() {
+                reachable = reachable.saturating_sub(holder.units);
+            }
+        }
+        stock.insert(book.state.id, ReachableStock { total, reachable });
+    }
+    Ok(Json(stock))
 }
 
 /// Maximum size of a range of ids.

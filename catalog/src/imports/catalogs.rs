@@ -1,9 +1,12 @@
-//! What an import reads from the catalog replicas.
+//! What an import reads from the catalog replicas. The stand-in of a stopped one answers in its place.
 
 use cluster::Member;
 use domain::{IdempotencyKey, ItemId, ItemState, offers};
 use futures::future::try_join_all;
 use placement::home;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serve::stand_in::{CatalogRouter, Target};
 use serve::{CallError, Caller};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
@@ -20,12 +23,41 @@ pub(super) struct Catalogs {
     /// In the order of env.cfg.
     pub(super) members: Vec<Member>,
     pub(super) caller: Caller,
+    pub(super) router: CatalogRouter,
 }
 
 impl Catalogs {
     pub(super) fn home_of(&self, item: ItemId) -> &Member {
         let home = home::home_among(&item.key(), &self.members, |member| member.name.as_str());
         home.expect("a shop has a catalog replica")
+    }
+
+    /// Reads from a catalog, or from its stand-in. Returns the one that answered.
+    pub(super) async fn get<T: DeserializeOwned>(&self, from: &Member, path: &str) -> Result<(Member, T), CallError> {
+        self.router.call(from, |to| async move { self.caller.get(&to.member, path, REQUEST_TIMEOUT).await }).await
+    }
+
+    /// Sends a request that any catalog can answer to this one, or to its stand-in.
+    pub(super) async fn post<T: DeserializeOwned>(
+        &self,
+        to: &Member,
+        path: &str,
+        body: &(impl Serialize + Sync),
+    ) -> Result<T, CallError> {
+        let post = |to: Target| async move { self.caller.post(&to.member, path, body, REQUEST_TIMEOUT).await };
+        Ok(self.router.call(to, post).await?.1)
+    }
+
+    /// Sends a change that belongs to `home`.
+    pub(super) async fn change_at<T: DeserializeOwned>(
+        &self,
+        home: &Member,
+        path: &str,
+        body: &(impl Serialize + Sync),
+    ) -> Result<T, CallError> {
+        let post =
+            |to: Target| async move { self.caller.post(&to.member, &to.path(path), body, REQUEST_TIMEOUT).await };
+        Ok(self.router.call(home, post).await?.1)
     }
 
     /// Asks all replicas for the books with these keys.
@@ -35,18 +67,14 @@ impl Catalogs {
         keys: &BTreeSet<K>,
     ) -> Result<BTreeMap<K, BTreeSet<ItemId>>, CallError>
     where
-        K: Ord + Clone + Hash + serde::Serialize + serde::de::DeserializeOwned,
+        K: Ord + Clone + Hash + Serialize + DeserializeOwned + Sync,
     {
         let mut found: BTreeMap<K, BTreeSet<ItemId>> = BTreeMap::new();
         if keys.is_empty() {
             return Ok(found);
         }
         let path = &format!("{path}?all=true");
-        let calls = self.members.iter().map(|member| async move {
-            let found: Result<BTreeMap<K, BTreeSet<ItemId>>, _> =
-                self.caller.post(member, path, keys, REQUEST_TIMEOUT).await;
-            found
-        });
+        let calls = self.members.iter().map(|member| self.post::<BTreeMap<K, BTreeSet<ItemId>>>(member, path, keys));
         for (key, items) in try_join_all(calls).await?.into_iter().flatten() {
             found.entry(key).or_default().extend(items);
         }
@@ -89,16 +117,13 @@ impl Catalogs {
         counted: &BTreeMap<ItemId, u64>,
     ) -> Result<BTreeSet<ItemId>, CallError> {
         let query = BookedQuery { key: key.clone(), counted: counted.clone() };
-        let calls = self
-            .members
-            .iter()
-            .map(|member| self.caller.post(member, paths::READ_BOOKED_COUNTS, &query, REQUEST_TIMEOUT));
+        let calls = self.members.iter().map(|member| self.post(member, paths::READ_BOOKED_COUNTS, &query));
         let booked: Vec<Vec<ItemId>> = try_join_all(calls).await?;
         Ok(booked.into_iter().flatten().collect())
     }
 
     /// Sends each home the ids of its books, and returns the responses.
-    async fn read_at_homes<T: serde::de::DeserializeOwned>(
+    async fn read_at_homes<T: DeserializeOwned>(
         &self,
         path: &str,
         items: &BTreeSet<ItemId>,
@@ -108,9 +133,7 @@ impl Catalogs {
             let home = self.home_of(*item);
             homes.entry(home.name.as_str()).or_insert((home, Vec::new())).1.push(*item);
         }
-        let requests = homes
-            .into_values()
-            .map(|(home, items)| async move { self.caller.post(home, path, &items, REQUEST_TIMEOUT).await });
+        let requests = homes.into_values().map(|(home, items)| async move { self.post(home, path, &items).await });
         try_join_all(requests).await
     }
 }

@@ -10,6 +10,7 @@ use super::Ticket;
 use super::catalogs::Catalogs;
 use super::follow_up::Tags;
 use super::tally::{Effects, Tally, with_effects};
+use actix_web::web::Bytes;
 use book_files::FiledBook;
 use cluster::Member;
 use domain::message::{ImportError, Message, RowRemark, StockRemark};
@@ -18,6 +19,7 @@ use futures::future::{join_all, try_join_all};
 use journal::ActorId;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use replica::HeadsReport;
+use serve::stand_in::{CatalogRouter, Target};
 use serve::{CallError, Caller};
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Display;
@@ -85,8 +87,8 @@ struct Answer {
 }
 
 impl Importer {
-    /// Checks that all `members`, the catalog replicas of the shop, are ready. New ids will be above `named`, the highest id in
-    /// the file. With a `count_key`, its units are the copies on the shelf.
+    /// Checks that all `members`, the catalog replicas of the shop, are ready or have a stand-in. New ids will be above `named`,
+    /// the highest id in the file. With a `count_key`, its units are the copies on the shelf.
     ///
     /// # Errors
     /// If one of them is not ready.
@@ -100,12 +102,15 @@ impl Importer {
         let mut members = members;
         // In the order of env.cfg.
         members.sort_by_key(|member| member.letter);
+        let router = CatalogRouter::new(&caller, &members);
         for member in &members {
-            let ready: Result<serde_json::Value, _> = caller.get(member, "/readyz", Duration::from_secs(1)).await;
+            let caller = &caller;
+            let probe = |to: Target| async move { caller.get(&to.member, "/readyz", Duration::from_secs(1)).await };
+            let ready: Result<(_, serde_json::Value), _> = router.call(member, probe).await;
             ready.map_err(|error| Stopped(ImportError::ReplicaDown(error.to_string()).into()))?;
         }
         Ok(Self {
-            catalogs: Catalogs { members, caller },
+            catalogs: Catalogs { members, caller, router },
             by,
             count_key,
             list: None,
@@ -121,7 +126,7 @@ impl Importer {
 
     /// Creates a ticket for the queue of imports. Hold it during the import.
     pub(crate) fn ticket(&self) -> Ticket {
-        Ticket::new(self.catalogs.members[0].clone(), self.catalogs.caller.clone())
+        Ticket::new(self.catalogs.clone())
     }
 
     /// The results so far.
@@ -139,8 +144,11 @@ impl Importer {
     /// # Errors
     /// If the home does not answer, or rejects the cover.
     pub(crate) async fn cover(&self, item: ItemId, bytes: Vec<u8>) -> Result<(), CallError> {
-        let (home, path) = (self.catalogs.home_of(item), paths::item_cover(item));
-        self.catalogs.caller.put_bytes::<serde_json::Value>(home, &path, bytes.into(), REQUEST_TIMEOUT).await.map(drop)
+        let (caller, path, bytes) = (&self.catalogs.caller, &paths::item_cover(item), &Bytes::from(bytes));
+        let put = |to: Target| async move {
+            caller.put_bytes::<serde_json::Value>(&to.member, path, bytes.clone(), REQUEST_TIMEOUT).await
+        };
+        self.catalogs.router.call(self.catalogs.home_of(item), put).await.map(drop)
     }
 
     /// Waits until all books are imported, and then, for a limited time, until every replica has read and shows them.
@@ -218,12 +226,8 @@ impl Importer {
     }
 
     async fn highest(&self) -> Result<Option<ItemId>, CallError> {
-        let calls = self.catalogs.members.iter().map(|member| async move {
-            let last: Result<Option<ItemId>, _> =
-                self.catalogs.caller.get(member, paths::LAST_ID, REQUEST_TIMEOUT).await;
-            last
-        });
-        Ok(try_join_all(calls).await?.into_iter().flatten().max())
+        let calls = self.catalogs.members.iter().map(|member| self.catalogs.get(member, paths::LAST_ID));
+        Ok(try_join_all(calls).await?.into_iter().filter_map(|(_, last)| last).max())
     }
 
     /// Sends each book to its home, without waiting for the answer.
@@ -235,8 +239,8 @@ impl Importer {
             batches.entry(home.name.as_str()).or_insert_with(|| (home.clone(), Vec::new())).1.push(book);
         }
         let path = self.batch_path();
-        let caller = &self.catalogs.caller;
-        let sent = batches.into_values().map(|(home, batch)| send_to_home(caller.clone(), home, path.clone(), batch));
+        let sent =
+            batches.into_values().map(|(home, batch)| send_to_home(self.catalogs.clone(), home, path.clone(), batch));
         let answers = tokio::spawn(join_all(sent.collect::<Vec<_>>()));
         self.in_flight.push_back(Part { extras, answers });
     }
@@ -305,7 +309,7 @@ impl Importer {
                 cause: Cause { by: self.by.clone(), way: ChangeKind::Import },
             };
             let outcomes: Result<BTreeMap<ItemId, CountOutcome>, _> =
-                with_retries(|| self.catalogs.caller.post(home, paths::COUNT_SHELF, &request, REQUEST_TIMEOUT)).await;
+                with_retries(|| self.catalogs.change_at(home, paths::COUNT_SHELF, &request)).await;
             let report = &mut self.tally.count;
             match outcomes {
                 Ok(outcomes) => outcomes.iter().for_each(|(item, outcome)| report.add(*item, outcome)),
@@ -338,8 +342,8 @@ impl Importer {
     }
 }
 
-async fn send_to_home(caller: Caller, home: Member, path: String, batch: Vec<NewBook>) -> Answer {
-    let shelved = with_retries(|| caller.post(&home, &path, &batch, REQUEST_TIMEOUT)).await;
+async fn send_to_home(catalogs: Catalogs, home: Member, path: String, batch: Vec<NewBook>) -> Answer {
+    let shelved = with_retries(|| catalogs.change_at(&home, &path, &batch)).await;
     Answer { home, batch, shelved }
 }
 

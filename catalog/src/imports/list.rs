@@ -24,17 +24,19 @@ const REQUEST_TIMEOUT: Duration = Duration::from_mins(1);
 impl Catalogs {
     /// The newest list that any catalog has under one of a supplier's names; an empty one from the time 0 if there is none.
     pub(super) async fn current_list(&self, names: &[String]) -> Result<SupplierList, Stopped> {
-        let mut lists: Vec<(u64, &Member, &String)> = Vec::new();
+        let mut lists: Vec<(u64, Member, &String)> = Vec::new();
         for member in &self.members {
-            let report: serde_json::Value = self.caller.get(member, "/readyz", REQUEST_TIMEOUT).await?;
+            let (member, report): (_, serde_json::Value) = self.get(member, "/readyz").await?;
             let times = CatalogDetail::from_json(&report["detail"]).supplier_lists;
-            lists.extend(names.iter().filter_map(|name| Some((*times.get(&SupplierList::key(name))?, member, name))));
+            lists.extend(
+                names.iter().filter_map(|name| Some((*times.get(&SupplierList::key(name))?, member.clone(), name))),
+            );
         }
         lists.retain(|(at_ms, ..)| *at_ms < clock::now_ms() + SupplierList::MAX_AHEAD_MS);
         let Some((_, member, name)) = lists.into_iter().max_by_key(|(at_ms, ..)| *at_ms) else {
             return Ok(SupplierList::default());
         };
-        let bytes = self.caller.get_bytes(member, &paths::supplier_list(name), REQUEST_TIMEOUT).await?;
+        let bytes = self.caller.get_bytes(&member, &paths::supplier_list(name), REQUEST_TIMEOUT).await?;
         SupplierList::from_bytes(bytes)
             .ok_or_else(|| Stopped(Message::text(format!("the last list from {name} is damaged"))))
     }

@@ -1,10 +1,10 @@
 //! A place of an import in the shop's queue ([`super::turn`]): requested, renewed during the import, and returned.
 
 use super::Stopped;
+use super::catalogs::Catalogs;
 use super::importer::with_retries;
-use cluster::Member;
 use domain::message::ImportError;
-use serve::{CallError, Caller};
+use serve::stand_in::Target;
 use std::pin::pin;
 use std::time::Duration;
 use uuid::Uuid;
@@ -14,19 +14,17 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time between two requests of a waiting import.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// Time between two renewals by the running import.
-const RENEW_INTERVAL: Duration = Duration::from_secs(2);
+const RENEW_INTERVAL: Duration = Duration::from_secs(1);
 
 /// A place in the queue. It expires soon after the last request.
 pub(crate) struct Ticket {
     id: Uuid,
-    /// The catalog replica that keeps the queue.
-    keeper: Member,
-    caller: Caller,
+    catalogs: Catalogs,
 }
 
 impl Ticket {
-    pub(super) fn new(keeper: Member, caller: Caller) -> Self {
-        Self { id: Uuid::new_v4(), keeper, caller }
+    pub(super) fn new(catalogs: Catalogs) -> Self {
+        Self { id: Uuid::new_v4(), catalogs }
     }
 
     /// Waits for the turn. While other imports come first, `goes_on` decides whether to keep waiting. Returns `false` if it
@@ -35,7 +33,7 @@ impl Ticket {
     /// # Errors
     /// If the keeper of the queue does not answer, or refuses.
     pub(crate) async fn wait_for_turn(&self, mut goes_on: impl FnMut() -> bool) -> Result<bool, Stopped> {
-        while !self.ask().await? {
+        while !self.ask(false).await? {
             if !goes_on() {
                 self.give_back().await;
                 return Ok(false);
@@ -58,7 +56,7 @@ impl Ticket {
             tokio::select! {
                 // A process that was suspended for long has to renew the turn before it continues.
                 biased;
-                () = tokio::time::sleep(RENEW_INTERVAL) => match self.ask().await {
+                () = tokio::time::sleep(RENEW_INTERVAL) => match self.ask(true).await {
                     Ok(true) => (),
                     Ok(false) => break Err(lost_turn().into()),
                     Err(error) => break Err(error.into()),
@@ -70,15 +68,19 @@ impl Ticket {
         done
     }
 
-    async fn ask(&self) -> Result<bool, Stopped> {
-        let path = self.path();
-        let answer: Result<bool, CallError> =
-            with_retries(|| self.caller.put(&self.keeper, &path, &(), REQUEST_TIMEOUT)).await;
-        answer.map_err(|error| Stopped(ImportError::QueueDown(error.to_string()).into()))
+    async fn ask(&self, is_running: bool) -> Result<bool, Stopped> {
+        let Catalogs { members, caller, router } = &self.catalogs;
+        let path = &format!("{}?running={is_running}", self.path());
+        let put = |to: Target| async move { caller.put(&to.member, &to.path(path), &(), REQUEST_TIMEOUT).await };
+        let answer = with_retries(|| router.call(&members[0], put)).await;
+        answer.map(|(_, is_turn)| is_turn).map_err(|error| Stopped(ImportError::QueueDown(error.to_string()).into()))
     }
 
     async fn give_back(&self) {
-        let given: Result<(), CallError> = self.caller.delete(&self.keeper, &self.path(), REQUEST_TIMEOUT).await;
+        let Catalogs { members, caller, router } = &self.catalogs;
+        let path = &self.path();
+        let delete = |to: Target| async move { caller.delete::<()>(&to.member, &to.path(path), REQUEST_TIMEOUT).await };
+        let given = router.call(&members[0], delete).await;
         if let Err(error) = given {
             tracing::debug!(%error, "can't release the import lock; it will expire soon");
         }

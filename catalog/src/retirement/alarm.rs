@@ -1,6 +1,6 @@
 //! Counts the units that no catalog can sell, for `/readyz`, `/metrics` and the desk.
 //!
-//! Counted are the units of actors that have certainly been replaced: see [`Peers::replaced_actors`]. Making them sellable is
+//! Counted are the units of actors that have certainly been replaced: see [`Peers::stranded_journals`]. Making them sellable is
 //! the retirement's job.
 
 use super::replaced::ReplacedData;
@@ -65,7 +65,7 @@ impl StrandedUnits {
 
     /// Units left by former actors, by replica. A replica with a former actor that is not retired is listed without units too.
     async fn units_by_replica(&self) -> Result<BTreeMap<String, u64>, ReadError> {
-        let former = self.peers.replaced_actors().await?;
+        let former = self.peers.stranded_journals().await?;
         if former.is_empty() {
             return Ok(BTreeMap::new());
         }

@@ -5,7 +5,7 @@ use crate::peers::Peers;
 use cluster::{Member, ReplicaName};
 use domain::sale::RecordedSale;
 use domain::{Problem, ProblemKind};
-use journal::{ActorId, Head};
+use journal::{ActorId, Head, Held};
 use replica::{HeadsReport, Published};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -23,18 +23,19 @@ const PAUSE: Duration = Duration::from_millis(400);
 
 /// The answers of the catalog replicas.
 #[derive(Default)]
-pub(super) struct Answers {
+struct Answers {
     /// The actors in use, with their replicas.
     living: BTreeMap<ActorId, String>,
     reports: Vec<HeadsReport>,
 }
 
 impl Answers {
-    /// Reads the journals of all replicas. Only those that are `request` may be missing.
-    pub(super) async fn read_all_journals(peers: &Peers, request: &RetirementRequest) -> Result<Self, Problem> {
+    /// Reads the journals of all replicas. Only those that `request` names may be missing, and those with a stand-in.
+    async fn read_all_journals(peers: &Peers, request: &RetirementRequest) -> Result<Self, Problem> {
         let mut answers = Self::default();
         let me = peers.replica.published().me.ok_or_else(starting)?;
         answers.living.insert(me, peers.me.name.to_string());
+        let mut silent = Vec::new();
         for peer in peers.fleet.members() {
             let missing_is_fine = request.replicas.contains(peer.name.as_str());
             match read(peers, peer, if missing_is_fine { MAX_ATTEMPTS } else { 1 }).await {
@@ -53,10 +54,17 @@ impl Answers {
                     answers.reports.push(report);
                 }
                 Err(_) if missing_is_fine => (),
-                Err(error) => return Err(missing(peer, &error)),
+                Err(error) => silent.push((peer, error)),
             }
         }
-        Ok(answers)
+        peers.load_names().await?;
+        let has_stand_in = |peer: &Member| {
+            peers.stand_in_of(peer.name.as_str()).is_some_and(|actor| answers.living.contains_key(&actor))
+        };
+        match silent.iter().find(|(peer, _)| !has_stand_in(peer)) {
+            Some((peer, error)) => Err(missing(peer, error)),
+            None => Ok(answers),
+        }
     }
 }
 
@@ -91,11 +99,14 @@ pub(super) struct UnusedActors {
     pub(super) group: BTreeSet<ActorId>,
     /// The last entry of each actor that no replica uses, and of the actors to retire.
     pub(super) ends: BTreeMap<ActorId, Head>,
+    /// The journals in `group` that a running stand-in still writes, with its name.
+    pub(super) stand_ins: BTreeMap<ActorId, String>,
     incarnations: BTreeMap<ActorId, String>,
 }
 
 impl UnusedActors {
-    pub(super) async fn find(peers: &Peers, answers: &Answers, request: &RetirementRequest) -> Result<Self, Problem> {
+    pub(super) async fn find(peers: &Peers, request: &RetirementRequest) -> Result<Self, Problem> {
+        let answers = &Answers::read_all_journals(peers, request).await?;
         let incarnations = peers.store.incarnations().await?;
         let is_requested = |actor: &&ActorId| {
             (request.actors.is_empty() || request.actors.contains(*actor))
@@ -110,15 +121,23 @@ impl UnusedActors {
                 ));
             }
         }
-        let dead = |actor: &&ActorId| {
-            request.although_it_answers && is_requested(actor) || !answers.living.contains_key(actor)
-        };
         let published = peers.replica.published();
-        let end =
-            |actor: &ActorId| published.held.retired.get(actor).copied().unwrap_or_else(|| published.held.head(*actor));
-        let ends: BTreeMap<_, _> = incarnations.keys().filter(dead).map(|actor| (*actor, end(actor))).collect();
-        let group: BTreeSet<ActorId> = ends.keys().filter(is_requested).copied().collect();
-        let gone = Self { group, ends, incarnations };
+        let held = &published.held;
+        let has_writer = |actor: &ActorId| answers.living.contains_key(&held.keeper_of(*actor));
+        let is_in_use = |actor: &ActorId| answers.living.contains_key(actor) && has_writer(actor);
+        let requested = incarnations.keys().filter(is_requested);
+        let group = requested.filter(|actor| request.although_it_answers || !is_in_use(actor)).copied().collect();
+        let group = with_lent_journals(held, group);
+        let end = |actor: &ActorId| held.retired.get(actor).copied().unwrap_or_else(|| held.head(*actor));
+        let unused = incarnations.keys().filter(|actor| group.contains(actor) || !has_writer(actor));
+        let ends = unused.map(|actor| (*actor, end(actor))).collect();
+        let stand_in = |actor: &ActorId| {
+            let writer = Some(held.keeper_of(*actor)).filter(|writer| !group.contains(writer))?;
+            Some((*actor, answers.living.get(&writer)?.clone()))
+        };
+        let stand_ins = group.iter().filter_map(stand_in).collect();
+        let gone = Self { group, ends, stand_ins, incarnations };
+        gone.reject_lost_stand_ins(held)?;
         gone.reject_forks(&published, answers)?;
         gone.reject_running_replicas(answers, request)?;
         Ok(gone)
@@ -138,10 +157,24 @@ impl UnusedActors {
         self.incarnations.get(&actor).cloned().unwrap_or_default()
     }
 
+    /// Rejects a journal whose stand-in is gone but stays: that one may have given the units to itself.
+    fn reject_lost_stand_ins(&self, held: &Held) -> Result<(), Problem> {
+        for actor in self.group.iter().filter(|actor| !self.stand_ins.contains_key(actor)) {
+            let writer = held.keeper_of(*actor);
+            if !self.group.contains(&writer) && !held.retired.contains_key(&writer) {
+                let (name, stand_in) = (self.replica_of(*actor), self.replica_of(writer));
+                return Err(refused(format!(
+                    "{stand_in} stood in for {name} when it lost its data: retire {stand_in}, which includes {name}"
+                )));
+            }
+        }
+        Ok(())
+    }
+
     /// Rejects a journal that was forked, if the replicas hold different histories: then the remaining units are unknown.
     fn reject_forks(&self, published: &Published, answers: &Answers) -> Result<(), Problem> {
         for actor in &self.group {
-            let frozen = |held: &journal::Held| held.frozen.contains_key(actor) && !held.retired.contains_key(actor);
+            let frozen = |held: &Held| held.frozen.contains_key(actor) && !held.retired.contains_key(actor);
             let is_reported = answers.reports.iter().any(|report| frozen(&report.held));
             let forked = frozen(&published.held) || is_reported;
             let mine = published.held.head(*actor);
@@ -169,6 +202,16 @@ impl UnusedActors {
         }
         Ok(())
     }
+}
+
+/// Adds the journals that these actors were writing for others. Retired ones are included, because they may have units left.
+fn with_lent_journals(held: &Held, mut actors: BTreeSet<ActorId>) -> BTreeSet<ActorId> {
+    while let Some((journal, _)) =
+        held.handovers.iter().find(|(journal, last)| actors.contains(&last.to) && !actors.contains(journal))
+    {
+        actors.insert(*journal);
+    }
+    actors
 }
 
 /// The sales of `actor` after `end` that the orders at `order` name.
@@ -212,11 +255,14 @@ pub(super) async fn stranded(peers: &Peers) -> Result<Vec<Stranded>, Problem> {
             living.extend(report.me);
         }
     }
-    let gone = peers.store.left_by_others(living).await?;
     let held = &peers.replica.published().held;
+    let in_use = held.heads.keys().copied().filter(|actor| living.contains(&held.keeper_of(*actor)));
+    let gone = peers.store.left_by_others(in_use.collect()).await?;
+    let lost = peers.stranded_journals().await?;
     let row = |(actor, replica, (titles, units)): (ActorId, String, _)| {
         let end = held.end_reason(actor).unwrap_or_default();
-        Stranded { actor, replica, end, titles, units }
+        let to_retire = lost.get(&actor).cloned();
+        Stranded { actor, is_lost: to_retire.is_some(), replica: to_retire.unwrap_or(replica), end, titles, units }
     };
     Ok(gone.into_iter().map(row).collect())
 }

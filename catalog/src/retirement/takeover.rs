@@ -89,7 +89,10 @@ impl Takeover<'_> {
 
     /// Ends a journal, if it has not ended yet.
     async fn end(&self, actor: ActorId, end: Head, cause: &Cause) -> Result<(), Problem> {
-        if self.replica.published().held.retired.contains_key(&actor) {
+        let held = &self.replica.published().held;
+        // Its heir may have lost the entry that made it the heir. No catalog would then decide about the actor's orders.
+        let has_heir = self.replica.is_shared() || held.heir_of(actor).is_some();
+        if held.retired.contains_key(&actor) && has_heir {
             return Ok(());
         }
         self.ask(Command::Retire { actor, end }.caused(cause.clone())).await.map(drop)

@@ -1,12 +1,13 @@
-//! Executes the steps of orders. The catalog that sold an order decides. For a retired one it is the order's home, after it has read
-//! all journals, because a replica that can't be asked may have decided before.
+//! Executes the steps of orders. The catalog that sold an order decides, or its stand-in. For a retired catalog, the one that has
+//! taken over its units decides. So every order needs just one catalog.
 
 use super::{Seller, TRIES};
+use crate::handover::Duty;
 use domain::fulfilment::AdvanceOrder;
 use domain::sale::RecordedSale;
 use domain::shortage::present_units;
 use domain::waiting::{WaitingAction, WaitingRequest, newest_fill};
-use domain::{Cause, ChangeKind, OrderId, Problem, ProblemKind};
+use domain::{Cause, ChangeKind, Problem, ProblemKind};
 use journal::ActorId;
 use stock::AdvanceError;
 use stock::command::{Command, Reply};
@@ -23,18 +24,12 @@ impl Seller {
                 Command::CancelLines { order, from, lines: lines.clone(), instead_of }
             }
         };
-        self.decide(order, Cause { by, way: ChangeKind::Order }, command).await
+        self.decide(Cause { by, way: ChangeKind::Order }, None, command).await
     }
 
     /// Fills or releases a waiting order. Fetches free copies from the peers that answer.
     pub(crate) async fn update_waiting_order(&self, request: WaitingRequest) -> Result<RecordedSale, Problem> {
-        let cause = Cause { by: request.by.clone(), way: ChangeKind::Edit };
-        let command = |instead_of, has_all_journals| Command::UpdateWaiting {
-            request: request.clone(),
-            instead_of,
-            has_all_journals,
-        };
-        let mut recorded = self.decide(request.order, cause.clone(), command).await?;
+        let mut recorded = self.decide_waiting(&request, None).await?;
         let WaitingAction::Fill { item, total } = request.action else { return Ok(recorded) };
         // The home of a book asks for its last copy back at once, and may get it before the fill. It then pauses.
         for _ in 0..TRIES {
@@ -47,7 +42,7 @@ impl Seller {
             }
             let lack = self.lack(item, 0, missing.into()).await?;
             let is_last_try = lack.holders.is_empty() || !self.gather(vec![lack]).await.is_empty();
-            recorded = self.decide(request.order, cause.clone(), command).await?;
+            recorded = self.decide_waiting(&request, None).await?;
             if is_last_try {
                 break;
             }
@@ -55,14 +50,18 @@ impl Seller {
         Ok(recorded)
     }
 
-    /// Like [`Self::update_waiting_order`], at whichever catalog decides about the order. This one has its entries afterwards.
-    pub(crate) async fn update_at_seller(&self, request: WaitingRequest) -> Result<(), Problem> {
-        let refusal = match self.update_waiting_order(request.clone()).await {
+    /// Takes a step of a waiting order at whichever catalog decides about it. This one has its entries afterwards.
+    pub(crate) async fn update_at_seller(&self, request: WaitingRequest, duty: &Duty<'_>) -> Result<(), Problem> {
+        self.peers.router.retry(|| self.ask_seller(&request, duty)).await
+    }
+
+    async fn ask_seller(&self, request: &WaitingRequest, duty: &Duty<'_>) -> Result<(), Problem> {
+        let refusal = match self.decide_waiting(request, Some(duty)).await {
             Err(problem) if problem.kind == ProblemKind::DecidedElsewhere => problem,
             result => return result.map(drop),
         };
-        for peer in self.peers.fleet.members() {
-            if self.peers.post::<_, RecordedSale>(peer, paths::WAITING_SALE, &request).await.is_ok() {
+        for peer in self.peers.active_peers() {
+            if self.peers.post::<_, RecordedSale>(peer, paths::WAITING_SALE, request).await.is_ok() {
                 // If this fails, the entries come with the next push.
                 drop(self.peers.links.catch_up_with(peer).await);
                 return Ok(());
@@ -71,44 +70,64 @@ impl Seller {
         Err(refusal)
     }
 
-    /// `command` gets the retired actor for which this replica decides, and whether all journals were read.
+    async fn decide_waiting(&self, request: &WaitingRequest, duty: Option<&Duty<'_>>) -> Result<RecordedSale, Problem> {
+        let cause = Cause { by: request.by.clone(), way: ChangeKind::Edit };
+        let command = |instead_of, has_all_journals| Command::UpdateWaiting {
+            request: request.clone(),
+            instead_of,
+            has_all_journals,
+        };
+        self.decide(cause, duty, command).await
+    }
+
+    /// `command` gets the retired actor for which this replica decides, and whether all journals were read. A caller that has a
+    /// `duty` must pass it: a second one would wait for a handover, which waits for the first.
     async fn decide(
         &self,
-        order: OrderId,
         cause: Cause,
+        duty: Option<&Duty<'_>>,
         command: impl Fn(Option<ActorId>, bool) -> Command,
     ) -> Result<RecordedSale, Problem> {
         let execute = async |command: Command| {
             let reply = self.peers.replica.execute(command.caused(cause.clone())).await;
             reply.map(Reply::advanced).map_err(|error| error.problem())
         };
-        let (instead_of, sold_by) = match execute(command(None, false)).await? {
+        let (instead_of, _duty) = match execute(command(None, false)).await? {
             Err(AdvanceError::DecidedBy(seller)) => {
-                self.check_stand_in(order, seller).await?;
-                (Some(seller), "a retired replica")
+                let new_duty = if duty.is_some() { None } else { Some(self.peers.hold_journals().await) };
+                self.check_heir(seller).await?;
+                (Some(seller), new_duty)
             }
-            Err(AdvanceError::SeveralSales) => (None, "several replicas"),
+            Err(AdvanceError::SeveralSales) => (None, None),
             result => return result.map_err(|error| problem(&error)),
         };
-        for peer in self.peers.fleet.members() {
-            if self.peers.links.catch_up_with(peer).await.is_err() {
-                let detail = format!(
-                    "the order was sold by {sold_by}, and {} may have changed it but is not responding; try again \
-                     when it is up",
-                    peer.name
-                );
-                return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));
+        if instead_of.is_some() {
+            match execute(command(instead_of, false)).await? {
+                Err(AdvanceError::SeveralSales) => (),
+                result => return result.map_err(|error| problem(&error)),
             }
+        }
+        if let Err(peer) = self.peers.read_all_journals().await {
+            let detail = format!(
+                "the order was sold by several replicas, and {peer} may have changed it but is not responding; try \
+                 again when it is up"
+            );
+            return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));
         }
         execute(command(instead_of, true)).await?.map_err(|error| problem(&error))
     }
 
-    async fn check_stand_in(&self, order: OrderId, seller: ActorId) -> Result<(), Problem> {
-        if !self.peers.replica.published().held.retired.contains_key(&seller) {
-            return Err(elsewhere(&self.peers.name_of(seller).await));
+    /// Checks that `seller` is retired, and that this catalog writes the journal of its heir.
+    async fn check_heir(&self, seller: ActorId) -> Result<(), Problem> {
+        let published = self.peers.replica.published();
+        let held = &published.held;
+        // With shared tables, all catalogs write as the one actor that is not retired.
+        let is_only_actor = self.peers.replica.is_shared() && held.retired.contains_key(&seller);
+        let heir = held.heir_of(seller);
+        if is_only_actor || published.me.zip(heir).is_some_and(|(me, heir)| held.may_write(me, heir)) {
+            return Ok(());
         }
-        let home = self.peers.home_of_key(order.0.as_bytes());
-        if home.name == self.peers.me.name { Ok(()) } else { Err(elsewhere(home.name.as_str())) }
+        Err(elsewhere(&self.peers.name_of(held.keeper_of(heir.unwrap_or(seller))).await))
     }
 }
 
@@ -125,6 +144,6 @@ fn problem(error: &AdvanceError) -> Problem {
 /// Returns the error for an order that another replica decides. It omits the order's id, because the id gives access to the
 /// order and the desk shows refusals.
 fn elsewhere(who: &str) -> Problem {
-    let detail = format!("only {who}, which sold the order, can change its state");
+    let detail = format!("only {who}, which manages the order, can change its state");
     Problem::definite(421, ProblemKind::DecidedElsewhere, detail)
 }

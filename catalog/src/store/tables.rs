@@ -78,6 +78,7 @@ pub const KIND: Kind = Kind {
         replica::ROW_CHANGE_TABLE,
         include_str!("../../tables/11_cover_changes.sql"),
         include_str!("../../tables/12_balance.sql"),
+        include_str!("../../tables/13_heirs.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_catalog",

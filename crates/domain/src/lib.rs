@@ -29,6 +29,7 @@ pub mod fold;
 pub mod follow_up;
 pub mod fulfilment;
 pub mod gift_card;
+pub mod handover;
 pub mod ids;
 mod isbn;
 pub mod item;

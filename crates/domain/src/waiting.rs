@@ -5,6 +5,8 @@
 //!
 //! Usually the payment is due from the release. A *prepaid* order is paid like one that waits for nothing, and its release changes
 //! nothing about its payment.
+//!
+//! An order also waits if a catalog has crashed with its copies. That line is *unconfirmed*, and its order is never prepaid.
 
 use crate::calendar::Date;
 use crate::customer::Terms;
@@ -27,6 +29,8 @@ pub enum Expectation {
     /// The book must not be sold before this day.
     OnSale(Date),
     NoDate,
+    /// The book is in the shop as far as we know, but the catalog that holds its copies does not respond.
+    Unconfirmed,
 }
 
 impl Expectation {
@@ -35,8 +39,13 @@ impl Expectation {
         match self {
             Self::By(day) | Self::Usually(_, day) | Self::OnSale(day) => Some(day),
             Self::Month(day) => Some(day.last_of_month()),
-            Self::NoDate => None,
+            Self::NoDate | Self::Unconfirmed => None,
         }
+    }
+
+    /// Whether the customer waits for a catalog to respond, and not for a delivery.
+    pub const fn is_unconfirmed(self) -> bool {
+        matches!(self, Self::Unconfirmed)
     }
 }
 
@@ -162,6 +171,11 @@ impl Terms {
     pub fn expects(&self, item: ItemId) -> bool {
         self.awaited.iter().any(|line| line.item == item)
     }
+
+    /// Whether the line of this book was ordered while its copies could not be confirmed.
+    pub fn is_unconfirmed(&self, item: ItemId) -> bool {
+        self.awaited.contains(&AwaitedLine { item, expectation: Expectation::Unconfirmed })
+    }
 }
 
 impl Sale {
@@ -194,6 +208,17 @@ impl Order {
     /// The lines for which the customer has agreed to wait, also filled and cancelled ones.
     pub fn awaited_lines(&self) -> &[AwaitedLine] {
         self.terms.as_ref().map_or(&[], |terms| &terms.awaited)
+    }
+
+    /// Whether it waits or has waited, but only for a catalog. Its customer then reads of a confirmation, not of an arrival.
+    pub fn needed_only_confirmation(&self) -> bool {
+        !self.awaited_lines().is_empty() && self.awaited_lines().iter().all(|line| line.expectation.is_unconfirmed())
+    }
+
+    /// The books whose copies still have to be confirmed.
+    pub fn unconfirmed_items(&self) -> impl Iterator<Item = ItemId> {
+        let is_open = |item: &ItemId| self.expectation(*item).is_some_and(Expectation::is_unconfirmed);
+        self.lines.iter().map(|line| line.item).filter(is_open).filter(|item| self.missing_units(*item) > 0)
     }
 
     /// The first release, with its time in Unix milliseconds.

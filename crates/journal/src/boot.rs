@@ -19,6 +19,13 @@ pub struct Witness {
     pub foreign_entries: u64,
 }
 
+impl Witness {
+    /// Whether `held` has as many entries as the witness's actor had made visible.
+    pub fn is_covered_by(&self, held: &Held) -> bool {
+        held.head(self.actor).seq >= self.head.seq && held.foreign_entries(self.actor) >= self.foreign_entries
+    }
+}
+
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
 fn is_zero(number: &u64) -> bool {
     *number == 0
@@ -47,9 +54,8 @@ pub fn rejoin(
     let Some(witness) = witness else { return Rejoin::Ask };
     // A witness decides alone, whatever the members remember: its entry was seen outside. If it names another actor, this one was
     // replaced.
-    let is_complete = witness.actor == me
-        && hash_at(me, witness.head.seq) == Some(witness.head.hash)
-        && held.foreign_entries(me) >= witness.foreign_entries;
+    let is_complete =
+        witness.actor == me && witness.is_covered_by(held) && hash_at(me, witness.head.seq) == Some(witness.head.hash);
     if is_complete { Rejoin::Same } else { Rejoin::New }
 }
 

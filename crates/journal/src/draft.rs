@@ -32,12 +32,26 @@ pub struct Draft<O> {
     pub(crate) arrived: Vec<Arrived<O>>,
     /// The entries that wait for entries of another journal. If those don't come in this batch, they have to be sent again.
     waiting: BTreeMap<ActorId, VecDeque<(Entry, Arrived<O>)>>,
+    checks_prerequisites: bool,
 }
 
 impl<O: Operation> Draft<O> {
     /// An empty draft for the replica that writes as `me` and holds `held`.
     pub fn new(me: ActorId, held: Held) -> Self {
-        Self { me, held, entries: Vec::new(), arrived: Vec::new(), waiting: BTreeMap::new() }
+        Self {
+            me,
+            held,
+            entries: Vec::new(),
+            arrived: Vec::new(),
+            waiting: BTreeMap::new(),
+            checks_prerequisites: true,
+        }
+    }
+
+    /// Accepts entries without their prerequisites. That is for a replica that loads one whole journal after the other, and sells
+    /// nothing before it has them all.
+    pub fn ignore_prerequisites(&mut self) {
+        self.checks_prerequisites = false;
     }
 
     pub fn me(&self) -> ActorId {
@@ -159,8 +173,9 @@ impl<O: Operation> Draft<O> {
     fn next_acceptable(&mut self) -> Option<(Entry, Arrived<O>)> {
         let held = &self.held;
         let is_acceptable = |(_, next): &mut (Entry, Arrived<O>)| {
+            let needed = next.op.prerequisites().filter(|_| self.checks_prerequisites);
             // The journal may have been retired or frozen while this entry waited.
-            held.read_up_to(next.actor) < next.seq && next.op.prerequisites().is_none_or(|needed| held.has_all(needed))
+            held.read_up_to(next.actor) < next.seq && needed.is_none_or(|needed| held.has_all(needed))
         };
         self.waiting.values_mut().find_map(|queue| queue.pop_front_if(is_acceptable))
     }
@@ -303,6 +318,18 @@ mod tests {
         assert_eq!(draft.accept_run(&run(OTHER, &[1, 2]), None), Ok(()));
         assert_eq!(draft.held().head(OTHER).seq, 1);
         assert!(draft.held().frozen[&OTHER].contains("went on to entry 2"));
+    }
+
+    #[test]
+    fn the_heir_of_a_retired_heir_takes_over_from_both() {
+        let (third, fourth) = (ActorId::from_bits(3), ActorId::from_bits(4));
+        let mut draft = draft();
+        assert_eq!(draft.accept_run(&retirement(&[]), None), Ok(()));
+        let mut held = draft.held;
+        assert_eq!([OTHER, third].map(|actor| held.heir_of(actor)), [Some(third), None]);
+        held.retired.insert(third, Head::genesis(third));
+        held.heirs.insert(third, [OTHER, fourth].into());
+        assert_eq!([OTHER, third].map(|actor| held.heir_of(actor)), [Some(fourth); 2]);
     }
 
     #[test]

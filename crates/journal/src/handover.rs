@@ -33,6 +33,11 @@ impl Held {
         self.handovers.get(&journal).map_or(journal, |handover| handover.to)
     }
 
+    /// The actor to ask for the units of `journal`: its writer, or the journal's own actor if it has ended.
+    pub fn keeper_of(&self, journal: ActorId) -> ActorId {
+        if self.has_ended(journal) { journal } else { self.writer_of(journal) }
+    }
+
     /// Whether `me` may write the next entry of `journal` now.
     pub fn may_write(&self, me: ActorId, journal: ActorId) -> bool {
         self.writer_of(journal) == me && !self.has_ended(journal) && !self.has_ended(me)

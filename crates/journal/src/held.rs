@@ -2,7 +2,7 @@
 
 use crate::{ActorId, Handover, Head, Heads, Prerequisites, Witness};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Frozen actors, whose entries are rejected, with the reason.
 pub type Frozen = BTreeMap<ActorId, String>;
@@ -23,6 +23,9 @@ pub struct Held {
     /// The last handover of each journal that has one.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub handovers: BTreeMap<ActorId, Handover>,
+    /// For each retired actor, the journals that record its retirement. There is usually one.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub heirs: BTreeMap<ActorId, BTreeSet<ActorId>>,
 }
 
 impl Held {
@@ -45,6 +48,16 @@ impl Held {
     pub fn end_reason(&self, actor: ActorId) -> Option<String> {
         let retired = || self.retired.get(&actor).map(|end| format!("it was retired at entry {}", end.seq));
         self.frozen.get(&actor).cloned().or_else(retired)
+    }
+
+    /// The actor that has taken over from a retired one. If A has retired B, and C has retired A later, that is C for both.
+    pub fn heir_of(&self, retired: ActorId) -> Option<ActorId> {
+        let mut successors = BTreeSet::new();
+        let mut unvisited = vec![retired];
+        while let Some(actor) = unvisited.pop() {
+            unvisited.extend(self.heirs.get(&actor).into_iter().flatten().filter(|heir| successors.insert(**heir)));
+        }
+        successors.into_iter().find(|heir| !self.retired.contains_key(heir))
     }
 
     /// Whether a replica with these heads has entries that this one would accept.
@@ -79,6 +92,7 @@ impl Held {
         self.heads.insert(journal, head);
         if let Some((actor, end)) = op.retires() {
             self.retire(actor, end);
+            self.heirs.entry(actor).or_default().insert(journal);
         }
         if let Some(handover) = op.hands_over() {
             self.handovers.insert(journal, handover.clone());

@@ -27,8 +27,11 @@ impl Tail {
         }
     }
 
-    /// At most `most` entries after number `seq`; `None` if there are none, or if the next one is not in memory any more.
-    pub fn after(&self, seq: u64, most: usize) -> Option<Run> {
+    /// At most `most` entries of `actor` after number `seq`; `None` if there are none, or if the next one is not in memory.
+    pub fn after(&self, actor: ActorId, seq: u64, most: usize) -> Option<Run> {
+        if actor != self.actor {
+            return None;
+        }
         let skipped = usize::try_from(seq.checked_sub(self.before.seq)?).ok()?;
         let after = match skipped {
             0 => self.before,
@@ -65,29 +68,29 @@ mod tests {
         let mut tail = Tail::new(ACTOR, Head::genesis(ACTOR), 100);
         tail.extend(all.clone());
         for held in 0..5 {
-            let run = tail.after(held, 100).expect("something follows");
+            let run = tail.after(ACTOR, held, 100).expect("something follows");
             let mine = all
                 .get(usize::try_from(held).unwrap_or(0).wrapping_sub(1))
                 .map_or(Head::genesis(ACTOR), |entry| entry.head);
             let lacking = all.iter().filter(|entry| entry.head.seq > held).cloned().collect();
             assert_eq!(absorb(&run, mine, None), Absorbed::New(lacking), "from {held}");
         }
-        assert_eq!(tail.after(5, 100), None);
-        assert_eq!(tail.after(9, 100), None, "a peer that claims more than there is gets nothing");
+        assert_eq!(tail.after(ACTOR, 5, 100), None);
+        assert_eq!(tail.after(ACTOR, 9, 100), None, "a peer that claims more than there is gets nothing");
     }
 
     #[test]
     fn a_run_has_no_more_entries_than_asked_for() {
         let mut tail = Tail::new(ACTOR, Head::genesis(ACTOR), 100);
         tail.extend(entries(1..=5));
-        assert_eq!(tail.after(1, 2).map(|run| (run.after.seq, run.head.seq, run.bodies.len())), Some((1, 3, 2)));
+        assert_eq!(tail.after(ACTOR, 1, 2).map(|run| (run.after.seq, run.head.seq, run.bodies.len())), Some((1, 3, 2)));
     }
 
     #[test]
     fn what_was_forgotten_is_not_sent_and_what_follows_it_is() {
         let mut tail = Tail::new(ACTOR, Head::genesis(ACTOR), 2);
         tail.extend(entries(1..=5));
-        assert_eq!(tail.after(2, 100), None);
-        assert_eq!(tail.after(3, 100).map(|run| (run.after.seq, run.head.seq)), Some((3, 5)));
+        assert_eq!(tail.after(ACTOR, 2, 100), None);
+        assert_eq!(tail.after(ACTOR, 3, 100).map(|run| (run.after.seq, run.head.seq)), Some((3, 5)));
     }
 }

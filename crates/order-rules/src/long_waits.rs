@@ -26,7 +26,7 @@ pub struct CartLine {
 }
 
 fn is_long_wait(expectation: Expectation, today: Date) -> bool {
-    expectation.last_day().is_none_or(|day| add_days(today, MAX_WAIT_DAYS) < day)
+    !expectation.is_unconfirmed() && expectation.last_day().is_none_or(|day| add_days(today, MAX_WAIT_DAYS) < day)
 }
 
 /// Returns the copies of a cart that get a later order of their own; none if the cart becomes a single order.

@@ -1,4 +1,4 @@
-//! Facts about the data as a whole. They are in no journal, and backups keep them.
+//! Facts about the data as a whole. Most are in no journal, and backups keep them.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -33,6 +33,10 @@ pub enum Fact {
     Restored,
     /// A replica has found that shared tables lack confirmed entries.
     Loss,
+    /// [`journal::Held::handovers`], so that a start needn't search the journals for them.
+    Handovers,
+    /// [`journal::Held::heirs`], for the same reason.
+    Heirs,
 }
 
 /// One side of a `store copy`, as the other side records it.
@@ -55,6 +59,8 @@ impl Fact {
             Self::Currency => "currency",
             Self::Restored => "restored",
             Self::Loss => "loss",
+            Self::Handovers => "handovers",
+            Self::Heirs => "heirs",
         }
     }
 

@@ -90,19 +90,14 @@ async fn pull<M: Stored>(
     pull: input::Json<Pull>,
 ) -> Result<Json<Vec<Run>>, Refusal> {
     let published = replica.published();
+    let position = |actor: &ActorId| pull.0.held.get(actor).copied().unwrap_or(0);
+    let lacking: Vec<_> = published.held.heads.iter().filter(|(actor, head)| head.seq > position(actor)).collect();
+    // Each journal gets a share, because the entries of one may have to wait for those of another.
+    let share = (MAX_ENTRIES / u32::try_from(lacking.len()).unwrap_or(u32::MAX).max(1)).max(1);
     let mut runs = Vec::new();
-    let mut room = MAX_ENTRIES;
-    for (actor, head) in &published.held.heads {
-        let held = pull.0.held.get(actor).copied().unwrap_or(0);
-        if room == 0 || head.seq <= held {
-            continue;
-        }
-        let (actor, upto) = (*actor, head.seq);
-        let run = replica.readers().read(move |journal| store::run_after(journal, actor, held, upto, room)).await?;
-        if let Some(run) = run {
-            room = room.saturating_sub(u32::try_from(run.bodies.len()).unwrap_or(u32::MAX));
-            runs.push(run);
-        }
+    for (actor, head) in lacking {
+        let (actor, held, upto) = (*actor, position(actor), head.seq);
+        runs.extend(replica.readers().read(move |journal| store::run_after(journal, actor, held, upto, share)).await?);
     }
     Ok(Json(runs))
 }

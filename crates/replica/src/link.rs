@@ -1,12 +1,12 @@
 //! Replication: copies journal entries between a replica and its peers.
 //!
-//! Each journal has a single writer, its *actor*, and is copied strictly in order, so there is no need for a leader or
+//! Each journal has a single writer, usually its *actor*, and is copied strictly in order, so there is no need for a leader or
 //! a vote. A journal's *head*, its latest entry, shows how much of the journal a replica has.
 //!
 //! Two tasks run for each peer:
 //!
 //! - The *push* task sends our own entries once they are committed. The peer responds with its heads, which tell us
-//!   where to continue. This makes replication fast.
+//!   where to continue. This makes replication fast. A stand-in also pushes the journals that it writes for others.
 //! - The *pull* task regularly compares heads with the peer, and fetches what we lack of any actor's journal. This
 //!   makes replication complete. If A pushes an entry to B and dies before it reaches C, then C pulls the entry from B.
 //!
@@ -22,6 +22,7 @@ use cluster::Member;
 use journal::{ActorId, Frozen, Heads, Held, Run};
 use serve::{CallError, Caller, Fleet, task};
 use sql::Data;
+use std::iter::once;
 use std::time::Duration;
 use wire::paths;
 use wire::readiness::JournalDetail;
@@ -257,27 +258,33 @@ impl<M: Stored> Links<M> {
         let published = self.replica.published();
         let name = peer.name.as_str();
         let Some(me) = published.me else { return Ok(PushResult::Nothing) };
-        let held = self.replica.held_by(name, me);
-        if held >= published.seq(me) || published.held.has_ended(me) {
+        let is_lacking = |journal: &ActorId| self.replica.held_by(name, *journal) < published.seq(*journal);
+        let journals: Vec<_> = once(me).chain(published.held.journals_handed_to(me)).filter(is_lacking).collect();
+        if journals.is_empty() || published.held.has_ended(me) {
             return Ok(PushResult::Nothing);
         }
+        let mut runs = Vec::new();
+        for journal in journals {
+            runs.extend(self.entries_after(journal, self.replica.held_by(name, journal), published.seq(journal)).await);
+        }
         // There are more entries. If they can't be read now, the push is retried.
-        let Some(run) = self.own_entries_after(me, held, published.seq(me)).await else {
+        if runs.is_empty() {
             return Ok(PushResult::NoProgress);
-        };
-        let pushed: Pushed =
-            self.caller.put(peer, self.pushes.path, &Push { runs: vec![run] }, REQUEST_TIMEOUT).await?;
+        }
+        let push = Push { runs };
+        let pushed: Pushed = self.caller.put(peer, self.pushes.path, &push, REQUEST_TIMEOUT).await?;
         self.replica.report(name, pushed.me, |reach| reach.report(name, &pushed.heads));
-        Ok(if self.replica.held_by(name, me) > held { PushResult::Accepted } else { PushResult::NoProgress })
+        let has_grown = |run: &Run| self.replica.held_by(name, run.actor) > run.after.seq;
+        Ok(if push.runs.iter().any(has_grown) { PushResult::Accepted } else { PushResult::NoProgress })
     }
 
-    /// Returns our own entries after `held`. They come from memory if they are recent, and otherwise from the database.
-    async fn own_entries_after(&self, me: ActorId, held: u64, upto: u64) -> Option<Run> {
-        let recent = self.replica.tail().as_ref().and_then(|tail| tail.after(held, MAX_ENTRIES as usize));
+    /// Returns the entries of a journal after `held`. Recent entries of our own come from memory, and others from the database.
+    async fn entries_after(&self, actor: ActorId, held: u64, upto: u64) -> Option<Run> {
+        let recent = self.replica.tail().as_ref().and_then(|tail| tail.after(actor, held, MAX_ENTRIES as usize));
         if recent.is_some() {
             return recent;
         }
-        let look = move |journal: &dyn Data| store::run_after(journal, me, held, upto, MAX_ENTRIES);
+        let look = move |journal: &dyn Data| store::run_after(journal, actor, held, upto, MAX_ENTRIES);
         self.replica.readers().read(look).await.unwrap_or_else(|error| {
             tracing::error!(%error, "the journal can't be read for a push");
             None

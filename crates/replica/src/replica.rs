@@ -56,6 +56,9 @@ pub enum WriteError {
     Busy,
     #[error("this replica is stopping")]
     Stopping,
+    /// Another replica writes this replica's journal.
+    #[error("another replica stands in for this one; try again in a moment")]
+    HandedOver,
     /// This replica's actor is frozen or retired.
     #[error("this replica no longer accepts writes: {0}. Restart it: it rejoins with a new identity and no stock")]
     Ended(String),
@@ -92,6 +95,7 @@ impl WriteError {
             Self::NoDatabase(_) => (503, ProblemKind::DatabaseUnavailable),
             Self::Busy => (503, ProblemKind::Busy),
             Self::Stopping => (503, ProblemKind::Stopping),
+            Self::HandedOver => (503, ProblemKind::HandedOver),
             Self::Ended(_) => (503, ProblemKind::ActorEnded),
             Self::Rejected(_) => (422, ProblemKind::EntriesRejected),
         };
@@ -174,6 +178,13 @@ impl<M: Stored> Replica<M> {
         let (answer, answered) = oneshot::channel();
         let value = serde_json::to_value(value).expect("a fact has a JSON form");
         self.enqueue(Work::Record(fact, value, answer))?;
+        answered.await.unwrap_or(Err(WriteError::Stopping))
+    }
+
+    /// Continues as a new actor without units. That is for a replica whose journal has been retired, or is about to be.
+    pub async fn become_new_actor(&self) -> Result<(), WriteError> {
+        let (answer, answered) = oneshot::channel();
+        self.enqueue(Work::NewActor(answer))?;
         answered.await.unwrap_or(Err(WriteError::Stopping))
     }
 

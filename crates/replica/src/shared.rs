@@ -7,6 +7,7 @@ use crate::engine::{Engine, Shared};
 use crate::replica::{Peers, Published, Replica};
 use crate::restore::RestoreWatch;
 use crate::shared_state;
+use crate::start::QUEUE_LENGTH;
 use crate::store;
 use crate::stored::Stored;
 use crate::writer::{Work, Writer};
@@ -30,7 +31,7 @@ pub(crate) fn start<M: Stored>(
     mut watch: Option<RestoreWatch>,
     machine: M,
     readiness: &Readiness,
-    queue: (mpsc::Sender<Work<M>>, mpsc::Receiver<Work<M>>),
+    is_loading: bool,
 ) -> Result<(Replica<M>, WriterThread), OpenError> {
     let readers = shared.readers();
     let joined = on_blocking_thread(|| join(&mut shared, watch.as_mut()));
@@ -41,7 +42,7 @@ pub(crate) fn start<M: Stored>(
     tracing::info!(actor = %me, "this replica writes to PostgreSQL");
     let (published, follow) =
         watch::channel(Arc::new(Published { me: Some(me), held, standbys, is_failing: false, is_full: false }));
-    let (queue, work) = queue;
+    let (queue, work) = mpsc::channel(QUEUE_LENGTH);
     let tail = Arc::new(Mutex::new(None));
     let replica = Replica {
         queue,
@@ -51,7 +52,7 @@ pub(crate) fn start<M: Stored>(
         peers: Arc::new(Mutex::new(Peers::default())),
         reached: watch::channel(()).0,
     };
-    let writer = Writer { tables: machine, database: Engine::Shared(shared, watch), tail, me, published };
+    let writer = Writer { tables: machine, database: Engine::Shared(shared, watch), tail, me, published, is_loading };
     let thread = task::spawn_thread("writer", move || {
         writer.run(work);
     });

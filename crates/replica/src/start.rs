@@ -19,10 +19,10 @@ use tokio::sync::{mpsc, watch};
 use wire::paths;
 
 /// Maximum queued work of the writer.
-const QUEUE_LENGTH: usize = 16_384;
+pub(crate) const QUEUE_LENGTH: usize = 16_384;
 /// Own entries in memory for peers: more than a peer that keeps up can lack. That is most during an import, which has four batches of
 /// about 2,000 entries in flight.
-const TAIL_LENGTH: usize = 8000;
+pub(crate) const TAIL_LENGTH: usize = 8000;
 /// Maximum wait for all members, if the files do not prove which actor this is.
 const MAX_WAIT: Duration = Duration::from_secs(15);
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
@@ -43,6 +43,8 @@ pub struct Setup {
     store: Option<StoreAddress>,
     /// Whether shared tables are compared with what this replica has confirmed before.
     watches_restores: bool,
+    /// See [`Writer::is_loading`].
+    is_loading: bool,
 }
 
 impl Setup {
@@ -59,6 +61,7 @@ impl Setup {
             room,
             store: roster.store().cloned(),
             watches_restores: true,
+            is_loading: false,
         }
     }
 
@@ -66,6 +69,11 @@ impl Setup {
     #[must_use]
     pub fn without_restore_watch(self) -> Self {
         Self { watches_restores: false, ..self }
+    }
+
+    /// For an empty replica that is filled with journals.
+    pub(crate) fn for_loading(self) -> Self {
+        Self { is_loading: true, ..self.without_restore_watch() }
     }
 }
 
@@ -106,7 +114,7 @@ impl<M: Stored> Replica<M> {
             // The witness of a replica's own file stays: the shop may move back to it.
             let witness = setup.paths.witness(&setup.member.name).with_extension("shared");
             let watch = setup.watches_restores.then(|| RestoreWatch::new(&witness, readiness.clone()));
-            return shared::start(database, watch, tables, &readiness, mpsc::channel(QUEUE_LENGTH));
+            return shared::start(database, watch, tables, &readiness, setup.is_loading);
         }
         let directory = setup.paths.replica_dir(&setup.member.name);
         let database = Database::open(&directory, setup.data.kind.file, setup.data.kind.tables)?;
@@ -156,16 +164,18 @@ impl<M: Stored> Replica<M> {
     }
 }
 
-/// A replica whose actor is frozen or retired is not ready, and sells nothing, until it restarts as a new actor.
+/// A replica whose actor is frozen or retired is not ready, and sells nothing, until it is a new actor.
 async fn hold_readiness_when_actor_ends(mut follow: watch::Receiver<Arc<Published>>, readiness: Readiness) {
     let end = |published: &Arc<Published>| published.me.and_then(|me| published.held.end_reason(me));
-    if let Ok(published) = follow.wait_for(|published| end(published).is_some()).await
-        && let Some(reason) = end(&published)
-    {
+    while let Ok(Some(reason)) = follow.wait_for(|published| end(published).is_some()).await.map(|last| end(&last)) {
         readiness.hold(
             "ended",
             format!("{reason}; make sure that no other process writes as this actor, then restart this replica"),
         );
+        if follow.wait_for(|published| end(published).is_none()).await.is_err() {
+            return;
+        }
+        readiness.release("ended");
     }
 }
 
@@ -210,7 +220,7 @@ async fn choose_actor<M: Stored>(
     }
     let Files { database, witness, tail, .. } = files;
     let database = Engine::Own(Own { database, witness, checkpoints: Checkpoints::default() });
-    Writer { tables, database, tail, me, published }
+    Writer { tables, database, tail, me, published, is_loading: setup.is_loading }
 }
 
 pub(crate) fn random_actor() -> ActorId {

@@ -1,5 +1,6 @@
 //! The SQL of the journal tables; every statement is a named constant.
 
+use crate::Fact;
 use journal::{ActorId, Body, Entry, Hash, Head, Held, Run};
 use sql::{Data, Row, all, each, first, parsed, text};
 use std::collections::BTreeMap;
@@ -52,11 +53,20 @@ pub(crate) fn held(from: &dyn Data) -> sql::Result<Held> {
     let heads = all(from, HEADS, (), ends)?.into_iter().collect();
     let retired = all(from, RETIRED, (), ends)?.into_iter().collect();
     let frozen = all(from, FROZEN, (), |row| Ok((parsed(row, "actor")?, row.get("why")?)))?.into_iter().collect();
-    Ok(Held { heads, frozen, retired, ..Held::default() })
+    let handovers = Fact::Handovers.read(from)?.unwrap_or_default();
+    let heirs = Fact::Heirs.read(from)?.unwrap_or_default();
+    Ok(Held { heads, frozen, retired, handovers, heirs })
 }
 
-/// Saves the actors that were frozen or retired since `before`.
+/// Saves which journals were frozen, retired or handed over since `before`.
 pub(crate) fn save_ends(to: &dyn Data, before: &Held, after: &Held) -> sql::Result<()> {
+    // All replicas write shared tables as one actor, which needs no stand-in and is the heir of all others.
+    if after.handovers != before.handovers && !to.is_shared() {
+        Fact::Handovers.write(to, &after.handovers)?;
+    }
+    if after.heirs != before.heirs && !to.is_shared() {
+        Fact::Heirs.write(to, &after.heirs)?;
+    }
     for (actor, reason) in after.frozen.iter().filter(|(actor, _)| !before.frozen.contains_key(actor)) {
         tracing::error!(%actor, why = %reason, "this actor is frozen: any further entries from it will be rejected");
         each(to, FREEZE, [(actor.to_string(), reason)])?;

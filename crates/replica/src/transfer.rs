@@ -30,7 +30,7 @@ impl Source {
             let witness = WitnessFile::open::<journal::Witness>(&path)
                 .map_err(|error| Fatal::from(OpenError::Directory(path, error)))?
                 .1;
-            if witness.is_some_and(|last| last.actor == actor && last.head.seq > held.head(actor).seq) {
+            if witness.is_some_and(|last| last.actor == actor && !last.is_covered_by(held)) {
                 let name = self.name();
                 return Err(Fatal::Usage(format!(
                     "the data of {name} is older than what it last wrote: open the shop, close it, and try again"
@@ -44,7 +44,7 @@ impl Source {
 /// A replica that gets the journals of a backup or of a closed shop.
 pub struct Copied<S: Stored> {
     pub replica: Replica<S>,
-    /// The actors that wrote last at the sources. All their entries are here.
+    /// The journals that the sources were writing. All their entries are here.
     pub complete: BTreeSet<ActorId>,
     writer: WriterThread,
     runtime: Handle,
@@ -57,7 +57,7 @@ impl<S: Stored> Copied<S> {
     /// If its data can't be opened.
     pub fn start(config: &ReplicaConfig, data: Journalled, tables: S) -> Result<Self, Fatal> {
         let (runtime, name) = (Handle::current(), &config.member.name);
-        let setup = Setup::new(config, data, None).without_restore_watch();
+        let setup = Setup::new(config, data, None).for_loading();
         let (replica, writer) =
             Replica::start(setup, tables, Caller::new(&config.secrets, name), Readiness::new(name))?;
         let copied = Self { replica, complete: BTreeSet::new(), writer, runtime };
@@ -110,10 +110,10 @@ pub fn copy_journals<S: Stored>(
     tables: S,
 ) -> Result<Copied<S>, Fatal> {
     let mut read = Vec::with_capacity(sources.len());
-    let mut complete = BTreeSet::new();
+    let mut writers = BTreeSet::new();
     for source in sources {
         let held = store::held(source.data()).map_err(ReadError::from)?;
-        complete.extend(source.actor(&held)?);
+        writers.extend(source.actor(&held)?);
         read.push((source, held));
     }
     // Entries after the end of a retired actor are ignored.
@@ -126,6 +126,13 @@ pub fn copy_journals<S: Stored>(
             "the journal of {actor} has two histories: open the shop, and retire its replica with `bookend catalog retire`"
         )));
     }
+
+    // The source with the most entries of a journal knows its last writer.
+    let is_complete = |journal: &ActorId| {
+        let latest = read.iter().map(|(_, held)| held).max_by_key(|held| held.head(*journal).seq);
+        latest.is_some_and(|held| writers.contains(&held.writer_of(*journal)))
+    };
+    let complete = read.iter().flat_map(|(_, held)| held.heads.keys()).copied().filter(is_complete).collect();
 
     let copied = Copied { complete, ..Copied::start(config, data, tables)? };
     let mut reported = Instant::now();

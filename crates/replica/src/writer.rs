@@ -24,9 +24,10 @@ use crate::Fact;
 use crate::engine::Engine;
 use crate::replica::{Published, WriteError};
 use crate::shared_state::SharedState;
+use crate::start::{TAIL_LENGTH, random_actor};
 use crate::store;
 use crate::stored::{Command, Reply, Stored};
-use journal::{ActorId, Draft, HandedOver, Held, Operation, Run, Tail};
+use journal::{ActorId, Draft, HandedOver, Head, Held, Operation, Run, Tail};
 use sql::Data;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -50,6 +51,8 @@ pub(crate) enum Work<M: Stored> {
     Freeze(ActorId, String),
     /// Store a fact about the database, outside the journals.
     Record(Fact, serde_json::Value, Answer<()>),
+    /// Continue as a new actor.
+    NewActor(Answer<()>),
     /// Stop after all accepted work.
     Stop,
 }
@@ -62,6 +65,7 @@ struct Batch<M: Stored> {
     senders: Vec<Answer<()>>,
     freezes: BTreeMap<ActorId, String>,
     facts: Vec<(Fact, serde_json::Value)>,
+    needs_new_actor: bool,
     stop: bool,
 }
 
@@ -78,6 +82,8 @@ pub(crate) struct Writer<M: Stored> {
     pub(crate) tail: Arc<Mutex<Option<Tail>>>,
     pub(crate) me: ActorId,
     pub(crate) published: watch::Sender<Arc<Published>>,
+    /// Whether it is being filled with whole journals, one after the other.
+    pub(crate) is_loading: bool,
 }
 
 impl<M: Stored> Writer<M> {
@@ -116,6 +122,9 @@ impl<M: Stored> Writer<M> {
 
     /// Executes one batch in one transaction, writes the witness, and publishes the new state.
     fn commit(&mut self, batch: &mut Batch<M>) -> sql::Result<Answers<M>> {
+        if batch.needs_new_actor {
+            self.replace_actor()?;
+        }
         let mut before = self.published.borrow().clone();
         // Replicas that share a PostgreSQL database poll for each other's writes with empty batches. If nothing has
         // changed, a read is enough. Otherwise we need a transaction, whose commit proves that the standbys have those
@@ -139,6 +148,9 @@ impl<M: Stored> Writer<M> {
         }
         // Take the peers' entries first, so that the commands can use any units that those entries hand over.
         let mut draft = Draft::new(self.me, before.held.clone());
+        if self.is_loading {
+            draft.ignore_prerequisites();
+        }
         for (actor, reason) in std::mem::take(&mut batch.freezes) {
             draft.freeze(actor, reason);
         }
@@ -179,8 +191,22 @@ impl<M: Stored> Writer<M> {
             self.database.scrub();
         }
         self.tables.committed(machine);
-        let replies = decided.replies.into_iter().map(|reply| reply.map_err(|HandedOver| WriteError::Stopping));
+        let replies = decided.replies.into_iter().map(|reply| reply.map_err(|HandedOver| WriteError::HandedOver));
         Ok(Answers { replies: replies.collect(), accepted })
+    }
+
+    /// Stores a new identity. The next commit begins its journal.
+    fn replace_actor(&mut self) -> sql::Result<()> {
+        let me = random_actor();
+        let (transaction, _) = self.database.begin()?;
+        store::become_actor(transaction.data(), me)?;
+        transaction.commit()?;
+        tracing::warn!(before = %self.me, actor = %me, "continuing as a new actor without units");
+        self.me = me;
+        self.tables.forget();
+        *self.tail.lock().expect("nothing panics while it holds the lock") =
+            Some(Tail::new(me, Head::genesis(me), TAIL_LENGTH));
+        Ok(())
     }
 
     fn publish_failure(&self, error: &sql::Error) {
@@ -197,7 +223,7 @@ impl<M: Stored> Writer<M> {
 
     fn publish(&self, held: Held, standbys: usize) {
         let shown = self.published.borrow().clone();
-        if shown.me.is_none() || (&shown.held.frozen, &shown.held.retired) != (&held.frozen, &held.retired) {
+        if shown.me != Some(self.me) || (&shown.held.frozen, &shown.held.retired) != (&held.frozen, &held.retired) {
             export_ended_journals(self.me, &held);
         }
         if shown.held != held {
@@ -258,6 +284,7 @@ impl<M: Stored> Batch<M> {
             senders: Vec::new(),
             freezes: BTreeMap::new(),
             facts: Vec::new(),
+            needs_new_actor: false,
             stop: false,
         };
         for work in work {
@@ -272,9 +299,11 @@ impl<M: Stored> Batch<M> {
                 }
                 Work::Record(fact, value, sender) => {
                     batch.facts.push((fact, value));
-                    // An empty run keeps `runs` and `senders` aligned.
-                    batch.runs.push(Vec::new());
-                    batch.senders.push(sender);
+                    batch.notify(sender);
+                }
+                Work::NewActor(sender) => {
+                    batch.needs_new_actor = true;
+                    batch.notify(sender);
                 }
                 Work::Stop => batch.stop = true,
                 Work::Freeze(actor, reason) => {
@@ -283,6 +312,12 @@ impl<M: Stored> Batch<M> {
             }
         }
         batch
+    }
+
+    /// Tells `sender` when the batch is on disk. An empty run keeps `runs` and `senders` aligned.
+    fn notify(&mut self, sender: Answer<()>) {
+        self.runs.push(Vec::new());
+        self.senders.push(sender);
     }
 
     /// Whether it has nothing to decide or store.

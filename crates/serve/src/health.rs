@@ -138,6 +138,11 @@ impl Readiness {
         }
     }
 
+    /// Makes the replica not ready for the rest of its life.
+    pub fn hold_for_stop(&self) {
+        self.hold("stopping", "the replica is stopping");
+    }
+
     /// Releases `topic`, if it is held.
     pub fn release(&self, topic: &'static str) {
         let mut held = lock(&self.0.held);

@@ -38,6 +38,7 @@ pub mod reply;
 pub mod request_id;
 pub mod server;
 mod shared_addresses;
+pub mod stand_in;
 pub mod telemetry;
 mod tls;
 mod unread;

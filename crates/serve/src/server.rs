@@ -23,6 +23,7 @@ use actix_web::dev::ServerHandle;
 use actix_web::web::{Data, ServiceConfig};
 use cluster::{Member, ReplicaName, Secrets};
 use connection::Encryption;
+use futures::future::BoxFuture;
 use socket2::{Domain, Socket, Type};
 use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
@@ -202,6 +203,11 @@ impl Bound {
     /// Serves until SIGTERM, SIGINT or [`Stopper::stop`]. Then it becomes not ready, accepts no more requests, finishes those
     /// that it accepted (at most [`Limits::stop`]), and returns. After a second signal it returns at once.
     pub async fn run(self) -> Result<(), ServeError> {
+        self.run_with_drain(Box::pin(async {})).await
+    }
+
+    /// Like [`Self::run`], but goes on serving after the signal until `before_stop` has finished.
+    pub async fn run_with_drain(self, before_stop: BoxFuture<'_, ()>) -> Result<(), ServeError> {
         let Self { replica, address, readiness, mut http, stopper } = self;
         let failed = |error| ServeError::Failed { replica: replica.clone(), error };
         let mut stop_signals = StopSignals::listen(stopper).map_err(failed)?;
@@ -214,8 +220,7 @@ impl Bound {
             ended = &mut http => ended,
             signal = stop_signals.next() => {
                 tracing::info!(why = signal, "stopping");
-                readiness.hold("stopping", "the replica is stopping");
-                finish(&handle, http, &mut stop_signals).await
+                finish(&handle, http, &readiness, before_stop, &mut stop_signals).await
             }
         };
         upkeep.abort();
@@ -224,13 +229,19 @@ impl Bound {
     }
 }
 
-/// Waits until all accepted requests are finished, or for a second stop signal.
+/// Waits for `before_stop` and then for all accepted requests, or for a second stop signal.
 async fn finish(
     handle: &ServerHandle,
     serving: actix_web::dev::Server,
+    readiness: &Readiness,
+    before_stop: BoxFuture<'_, ()>,
     stop_signals: &mut StopSignals,
 ) -> std::io::Result<()> {
-    let stop = handle.stop(true);
+    let stop = async {
+        before_stop.await;
+        readiness.hold_for_stop();
+        handle.stop(true).await;
+    };
     tokio::select! {
         (ended, ()) = futures::future::join(serving, stop) => ended,
         signal = stop_signals.next() => {

@@ -4,10 +4,10 @@
 
 mod import;
 mod stand_in;
+mod touched;
 mod waiting;
 
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
-use crate::waiting_actions::delivery_reference;
 use crate::{
     AdjustError, Adjusted, AdvanceError, Balances, Book, ConservationError, Fields, Granted, KnownSale, Missing,
     Numbers, Op, Provenance, Reference, Shelf, Sold, TransferMode, TransferRequest,
@@ -16,8 +16,9 @@ use domain::balance::{BalanceChange, BalanceId, BalanceRefusal, BalanceRequest};
 use domain::range::{LAST_MS, MAX};
 use domain::sale::{CommittedSale, Purchase, RecordedSale, SaleRef};
 use domain::{Cause, ChangeKind, FulfilmentStep, ItemId, OperatorName, OrderId, OrderNumber};
-use journal::{ActorId, Arrived, EntryWriter, Machine};
+use journal::{ActorId, Arrived, EntryWriter, Held, Machine};
 use std::collections::BTreeSet;
+use touched::Touched;
 
 /// The stored state between two batches.
 pub trait Rows {
@@ -221,17 +222,17 @@ impl Batch {
                 return if has_more {
                     self.sell(purchase, entry_writer)
                 } else {
-                    Err(NotSold::NeedsUnits(self.lacks(&missing)))
+                    Err(NotSold::NeedsUnits(self.lacks(&missing, entry_writer.held())))
                 };
             }
         };
         Ok(CommittedSale { sale, at, items: self.shelf.states(&purchase.basket) })
     }
 
-    fn lacks(&self, missing: &[Missing]) -> Vec<Lack> {
+    fn lacks(&self, missing: &[Missing], held: &Held) -> Vec<Lack> {
         let me = self.shelf.me();
         let lack = |missing: &Missing| {
-            let holders = self.shelf.book(missing.item).map_or_else(Vec::new, |book| book.holders(Some(me)));
+            let holders = self.shelf.book(missing.item).map_or_else(Vec::new, |book| book.holders(Some(me), held));
             Lack { item: missing.item, held: missing.held, required: missing.required, holders }
         };
         missing.iter().map(lack).collect()
@@ -425,67 +426,6 @@ impl Machine for Batch {
 
     fn is_handover(command: &Command) -> bool {
         matches!(command, Command::HandOver { .. })
-    }
-}
-
-/// The rows that a batch needs.
-#[derive(Default)]
-struct Touched {
-    items: BTreeSet<ItemId>,
-    orders: BTreeSet<OrderId>,
-    references: BTreeSet<String>,
-    balances: Vec<(BalanceId, BalanceChange)>,
-}
-
-impl Touched {
-    fn command(&mut self, command: &Command) {
-        match command {
-            Command::Sell(purchase) => {
-                self.orders.insert(purchase.order);
-                self.items.extend(purchase.basket.lines().iter().map(|line| line.item));
-            }
-            Command::Give(request) => drop(self.items.insert(request.item)),
-            Command::Adjust { item, reference, .. }
-            | Command::BookCount { item, reference, .. }
-            | Command::TakeStock { item, reference, .. } => {
-                self.items.insert(*item);
-                self.references.insert(reference.clone());
-            }
-            Command::Set { item, .. } | Command::Cover { item, .. } => drop(self.items.insert(*item)),
-            Command::Advance { order, .. } | Command::CancelLines { order, .. } => drop(self.orders.insert(*order)),
-            Command::UpdateWaiting { request, .. } => {
-                self.orders.insert(request.order);
-                self.references.extend(delivery_reference(request));
-            }
-            Command::Settle(orders) => self.orders.extend(orders),
-            Command::Retire { .. }
-            | Command::HandOver { .. }
-            | Command::Keep(_)
-            | Command::SkipNumbers { .. }
-            | Command::Note { .. } => (),
-            Command::Caused { command, .. } => self.command(command),
-            Command::ChangeBalances(request) => self.balances.extend(&request.changes),
-            Command::Inherit { items, .. } => self.items.extend(items),
-            Command::Adopt { sales, .. } => {
-                self.orders.extend(sales.iter().map(|placed| placed.sale.order));
-                self.items.extend(sales.iter().flat_map(|placed| &placed.sale.lines).map(|line| line.item));
-            }
-            Command::Shelve(books) => {
-                self.items.extend(books.iter().map(|book| book.id));
-                self.references.extend(books.iter().map(|book| opening_reference(book.id)));
-            }
-        }
-    }
-
-    fn op(&mut self, op: &Op) {
-        self.items.extend(op.items());
-        self.orders.extend(op.order());
-        if let Op::Mint { reference, .. } | Op::Burn { reference, .. } = op {
-            self.references.insert(reference.clone());
-        }
-        if let Op::Balance(entry) = op {
-            self.balances.push((entry.balance, entry.change));
-        }
     }
 }
 

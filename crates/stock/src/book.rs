@@ -3,7 +3,7 @@
 use crate::command::Holder;
 use crate::{Account, Accounts, Fields};
 use domain::{ItemId, ItemState, Part, Stamp};
-use journal::ActorId;
+use journal::{ActorId, Held};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A book, as computed from all journal entries that were read.
@@ -73,16 +73,17 @@ impl Book {
         self.gives.get(&(from, to)).copied().unwrap_or(0)
     }
 
-    /// The other actors that hold units, as far as known here; the one with most units first.
-    pub fn holders(&self, me: Option<ActorId>) -> Vec<Holder> {
-        let others = self.accounts.iter().filter(|(actor, account)| Some(**actor) != me && account.units() > 0);
-        let mut holders: Vec<_> = others
-            .map(|(actor, account)| Holder {
-                actor: *actor,
-                units: account.units(),
-                given: me.map_or(0, |me| self.given(*actor, me)),
-            })
-            .collect();
+    /// The actors other than `me` that hold units, as far as known here; the one with most units first. A stand-in holds the units
+    /// of all journals that it writes.
+    pub fn holders(&self, me: Option<ActorId>, held: &Held) -> Vec<Holder> {
+        let mut units: BTreeMap<ActorId, u64> = BTreeMap::new();
+        for (journal, account) in &self.accounts {
+            let sum = units.entry(held.keeper_of(*journal)).or_default();
+            *sum = sum.saturating_add(account.units());
+        }
+        let others = units.into_iter().filter(|(actor, units)| Some(*actor) != me && *units > 0);
+        let holder = |(actor, units)| Holder { actor, units, given: me.map_or(0, |me| self.given(actor, me)) };
+        let mut holders: Vec<_> = others.map(holder).collect();
         holders.sort_by_key(|holder| std::cmp::Reverse(holder.units));
         holders
     }

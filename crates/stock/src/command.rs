@@ -355,6 +355,17 @@ impl Reply {
         }
     }
 
+    /// The reply to [`Command::HandOver`].
+    ///
+    /// # Panics
+    /// If it is the reply to another command.
+    pub fn handover(self) -> bool {
+        match self {
+            Self::Handover(reply) => reply,
+            other => unreachable!("expected Reply::Handover, got {other:?}"),
+        }
+    }
+
     /// The reply to [`Command::SkipNumbers`].
     ///
     /// # Panics

@@ -185,7 +185,7 @@ impl Shelf {
                     |left| if on_sale.is_some() { 0 } else { left.saturating_sub(purchase.reserved_units(line.item)) },
                 );
             let shortfall = Shortfall { item: line.item, requested: line.quantity, left, on_sale };
-            left.is_none_or(|left| left < self.required_units(purchase, *line)).then_some(shortfall)
+            left.is_none_or(|left| left < self.claimed_units(purchase, *line)).then_some(shortfall)
         };
         purchase.basket.lines().iter().filter_map(short).collect()
     }
@@ -196,10 +196,22 @@ impl Shelf {
         if purchase.terms.as_deref().is_some_and(is_awaited) { 0 } else { line.quantity.units().into() }
     }
 
+    /// Returns how many units the shop needs for a line. An unconfirmed line takes none yet, but must not exceed the last known
+    /// stock. In the second part of a split order, the first part still claims them.
+    fn claimed_units(&self, purchase: &Purchase, line: Line) -> u64 {
+        let is_unconfirmed = |terms: &Terms| terms.is_unconfirmed(line.item) && terms.origin.is_none();
+        if purchase.terms.as_deref().is_some_and(is_unconfirmed) {
+            line.quantity.units().into()
+        } else {
+            self.required_units(purchase, line)
+        }
+    }
+
     /// Whether a preorder has to take its units at once, because no further copies will come. The second part of a split order
     /// can't: the first part still has those units, and passes them on through the queue.
     fn is_limited(&self, terms: &Terms, item: ItemId) -> bool {
-        terms.origin.is_none() && self.book(item).is_some_and(|book| book.state.stock_only.value)
+        let is_preorder = terms.origin.is_none() && !terms.is_unconfirmed(item);
+        is_preorder && self.book(item).is_some_and(|book| book.state.stock_only.value)
     }
 }
 

@@ -93,6 +93,11 @@ impl Shelf {
         self.me
     }
 
+    /// The journals in which this replica has decided in this batch.
+    pub fn journals(&self) -> &[ActorId] {
+        &self.journals
+    }
+
     /// Adds a stored book.
     pub fn load_book(&mut self, book: Book) {
         self.books.insert(book.state.id, Box::new(book));

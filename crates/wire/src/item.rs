@@ -159,6 +159,15 @@ impl BookListPage {
     }
 }
 
+/// The copies of a book that are for sale, as one catalog sees them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReachableStock {
+    /// The last known number in the whole shop.
+    pub total: u64,
+    /// Those among them that it holds, or can get from a catalog that responds.
+    pub reachable: u64,
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -10,6 +10,7 @@ pub mod change;
 pub mod count;
 pub mod currency;
 pub mod evidence;
+pub mod handover;
 pub mod import;
 pub mod item;
 pub mod order;

@@ -110,6 +110,8 @@ pub const READ_GIFT_CARDS: &str = "/internal/gift-cards/read";
 pub const TRANSFERS: &str = "/internal/transfers";
 /// Lists the replicas that hold units of a book.
 pub const HOLDERS: &str = "/internal/items/{id}/holders";
+/// Returns the [`ReachableStock`](crate::item::ReachableStock) of a list of books.
+pub const READ_REACHABLE: &str = "/internal/reachable/read";
 /// Takes a [`StockAdjustment`](crate::item::StockAdjustment).
 pub const ADJUST_STOCK: &str = "/internal/adjust";
 /// Sets the number of units for sale, at the book's home.
@@ -152,6 +154,15 @@ pub const IMPORT_TAGS: &str = "/internal/imports/{id}/tags";
 pub const BEGIN_COVERS: &str = "/internal/imports/{id}/covers/begin";
 /// Takes the results of that command, and returns the next covers.
 pub const NEXT_COVERS: &str = "/internal/imports/{id}/covers/next";
+
+// Catalogs: handovers.
+
+/// Takes the name of a stopping catalog. Reads its journals, and returns the actor that would stand in for it, if any.
+pub const STAND_IN: &str = "/internal/handover/stand-in";
+/// Takes a [`HandBack`](crate::handover::HandBack).
+pub const HAND_BACK: &str = "/internal/handover/back";
+/// Announces that all catalogs are about to stop, so that none hands over.
+pub const CLOSING: &str = "/internal/handover/closing";
 
 // Catalogs: retirements.
 

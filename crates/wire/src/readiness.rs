@@ -4,6 +4,7 @@
 
 use crate::currency::ShopCurrency;
 use crate::retirement::StrandedAlarm;
+use domain::handover::HandoverStatus;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -40,6 +41,8 @@ impl JournalDetail {
 pub struct CatalogDetail {
     #[serde(flatten)]
     pub journal: JournalDetail,
+    #[serde(flatten)]
+    pub handover: HandoverStatus,
     /// Number of titles in the shop.
     pub titles: Option<u64>,
     /// The state of its search index, as text.
@@ -49,6 +52,9 @@ pub struct CatalogDetail {
     pub has_sale: bool,
     /// Number of units that it may sell alone.
     pub units_held: Option<u64>,
+    /// Whether a peer does not respond to it, and no catalog stands in for that peer.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub misses_peer: bool,
     /// The units that no catalog can sell.
     pub stranded: Option<StrandedAlarm>,
     /// The number of gift cards that have paid more than their value, if there are any.
@@ -70,6 +76,11 @@ impl CatalogDetail {
     /// Reads [`Self::has_sale`] alone, which every page needs.
     pub fn reports_sale(detail: &Value) -> bool {
         detail.get("has_sale") == Some(&Value::Bool(true))
+    }
+
+    /// Reads whether some copies are out of the catalog's reach, which every cart needs.
+    pub fn reports_outage(detail: &Value) -> bool {
+        detail["misses_peer"] == true || detail["stranded"]["units"].as_u64().is_some_and(|units| units > 0)
     }
 
     /// Whether the catalog's version stores a currency. Then it reports the field even if none is recorded.

@@ -95,6 +95,16 @@ pub struct Stranded {
     pub titles: u64,
     /// The number of those units.
     pub units: u64,
+    /// Whether its replica has lost the data or left the shop. Otherwise the replica is only silent, and may still be selling.
+    #[serde(default)]
+    pub is_lost: bool,
+}
+
+impl Stranded {
+    /// Whether the units are for sale again as soon as their replica responds.
+    pub const fn is_silent(&self) -> bool {
+        !self.is_lost && self.end.is_empty()
+    }
 }
 
 /// The alarm about units that no catalog can sell. It is the field `stranded` in the `detail` of a catalog's `/readyz`.

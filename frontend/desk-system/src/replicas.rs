@@ -15,8 +15,8 @@ use desk::access::{Administrator, AdministratorEvents, role};
 use desk::page::{DeskFrame, Section, frame};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
+use serve::Fleet;
 use serve::input::parse_pairs;
-use serve::{Fleet, clock};
 use shop::system::census::ReplicaStatus;
 use shop::system::health::{MachineText, Replica, describe_machines, for_operators};
 use text::{Link, Texts};
@@ -112,8 +112,9 @@ fn named(request: &HttpRequest, text: &str) -> Result<ReplicaName, Problem> {
     name.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchReplica, none))
 }
 
-fn describe(texts: Texts, status: &ReplicaStatus) -> Replica {
-    let mut replica = for_operators(texts, &status.seen, None, clock::now_ms());
+fn describe(texts: Texts, status: &ReplicaStatus, tier: &[ReplicaStatus]) -> Replica {
+    let tier: Vec<_> = tier.iter().map(|other| other.seen.clone()).collect();
+    let mut replica = for_operators(texts, &status.seen, &tier, None);
     if !status.in_fleet {
         replica.facts.push(texts.desk_system().is_new().into());
     }
@@ -134,7 +135,7 @@ pub(crate) async fn list(
         let statuses = load_statuses(&system, tier).await;
         tiers.push(TierSeen {
             name: tier_name(texts, tier),
-            replicas: statuses.iter().map(|status| describe(texts, status)).collect(),
+            replicas: statuses.iter().map(|status| describe(texts, status, &statuses)).collect(),
             next: next_name(tier, &statuses),
         });
     }
@@ -160,7 +161,12 @@ impl Live {
     fn from_statuses(texts: Texts, name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
         let checks = checks(texts.desk_plans(), name, statuses, layouts);
         let status = statuses.iter().find(|status| status.name() == name.as_str());
-        Self { texts, replica: status.map(|status| describe(texts, status)), settled: is_settled(&checks), checks }
+        Self {
+            texts,
+            replica: status.map(|status| describe(texts, status, statuses)),
+            settled: is_settled(&checks),
+            checks,
+        }
     }
 }
 

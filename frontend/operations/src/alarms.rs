@@ -33,6 +33,7 @@ use exchange::{LocalStatus, RecordFile};
 use fault::{Fault, Translations};
 use observation::{Observation, Replica};
 use record::{Channel, Record};
+use serve::stand_in::stand_in_for;
 use serve::{Readiness, Seen, clock, task};
 use shop::Shop;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -260,7 +261,9 @@ impl Alarms {
             objects.is_in_layout(name) || roster.as_ref().is_none_or(|roster| roster.member(name).is_some())
         };
         let others = self.others().filter(|seen| is_listed(seen.member.name.as_str()));
+        let catalog_view = catalogs.fleet().view();
         let others = others.map(|seen| Replica {
+            stand_in: stand_in_for(&catalog_view, seen.member.name.as_str()).map(|member| member.name.to_string()),
             machine: machine(&seen.member),
             name: seen.member.name,
             state: working_state(seen.state, &seen.detail),
@@ -272,6 +275,7 @@ impl Alarms {
             machine: machine(self.config.member()),
             name: self.config.name().clone(),
             state: serve::State::Ready,
+            stand_in: None,
             disk: self.readiness.disk(),
             certificate: self.readiness.certificate(),
             clock_jump: clock::jump(),

@@ -97,7 +97,10 @@ impl ShopSettings {
 
     /// Fails if the customer waits for books, and the shop wants them paid in another way than the customer's.
     pub fn check_prepayment(&self, recipient: &Recipient) -> Result<(), Problem> {
-        let methods = self.checkout_methods(recipient.handover(), !recipient.awaited.is_empty());
+        let methods = self.checkout_methods(
+            recipient.handover(),
+            recipient.awaited.iter().any(|line| !line.expectation.is_unconfirmed()),
+        );
         if methods == self.payment_methods(recipient.handover()) || methods.contains(&recipient.payment) {
             return Ok(());
         }
@@ -240,7 +243,17 @@ impl Recipient {
         let mut awaited = self.awaited.clone();
         awaited.retain(|awaited| lines.iter().any(|one| one.line.item == awaited.item));
         let goods: Vec<SoldLine> = lines.iter().map(|one| one.line).collect();
-        LaterOrder { lines, awaited, delivery: self.delivery_price(goods_cents(&goods)), pay_by_ms: self.prepay_by_ms }
+        LaterOrder {
+            lines,
+            awaited,
+            delivery: self.delivery_price(goods_cents(&goods)),
+            pay_by_ms: self.prepay_by_ms(),
+        }
+    }
+
+    /// Nothing is charged for a copy that may be sold already, even in a shop that takes payment for pre-orders at once.
+    fn prepay_by_ms(&self) -> Option<u64> {
+        self.prepay_by_ms.filter(|_| self.awaited.iter().all(|line| !line.expectation.is_unconfirmed()))
     }
 
     fn delivery_price(&self, goods_cents: u64) -> Money {
@@ -258,7 +271,7 @@ impl Recipient {
             customer: id,
             handover: self.handover(),
             payment: self.payment,
-            pay_by_ms: self.pay_by_ms.filter(|_| awaited.is_empty() || self.prepay_by_ms.is_some()),
+            pay_by_ms: self.pay_by_ms.filter(|_| awaited.is_empty() || self.prepay_by_ms().is_some()),
             follow_up: self.follow_up,
             delivery: self.delivery_price(goods_cents),
             tariff: self

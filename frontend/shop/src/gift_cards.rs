@@ -15,6 +15,7 @@ use crate::common::internal_setting::save_internal_setting;
 use crate::system::restore_notice::RestoreNotice;
 use domain::balance::{Balance, BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::gift_card::{CardCode, CodeEnding};
+use domain::waiting::AwaitedLine;
 use domain::{Problem, ProblemKind};
 use serve::clock;
 use session::rate_limiter::{Address, RateLimited};
@@ -58,10 +59,12 @@ pub struct FoundCard {
 
 impl FoundCard {
     /// Returns what the card can pay at a checkout.
-    pub fn offer(self) -> Result<settings::CardOffer, CardError> {
+    pub fn offer(self, awaited: &[AwaitedLine]) -> Result<settings::CardOffer, CardError> {
+        // A card pays at once, but nothing may be charged for a line that is unconfirmed.
+        let is_usable = self.is_available && awaited.iter().all(|line| !line.expectation.is_unconfirmed());
         match self.balance.spendable_cents(clock::now_ms())? {
             0 => Err(BalanceRefusal::Short(0).into()),
-            _ if !self.is_available => Err(CardError::Unavailable),
+            _ if !is_usable => Err(CardError::Unavailable),
             cents => Ok(settings::CardOffer { balance: self.id, ending: self.ending, cents }),
         }
     }

@@ -150,9 +150,7 @@ async fn units_at_a_catalog_that_is_down_are_shown_as_held_at_the_other_branch()
     stage.stop("catalogB").await;
     stage.until("catalogB", "down").await;
     let mut browser = Browser::new(&stage);
-    for (item, words) in
-        [(1, "Temporarily unavailable"), (2, "Last copy"), (3, "Temporarily unavailable"), (4, "Last copy")]
-    {
+    for (item, words) in [(1, "To be confirmed"), (2, "Last copy"), (3, "To be confirmed"), (4, "Last copy")] {
         let page = browser.opens(&format!("/books/{item}")).await;
         assert!(page.body.contains(words), "{item}: {}", page.body);
         assert!(page.body.contains("name=\"key\""), "it may come back at any moment: {}", page.body);

@@ -25,6 +25,7 @@ impl Texts {
     pub const fn wait_label(self, expectation: Expectation) -> &'static str {
         match expectation {
             Expectation::OnSale(_) => self.waiting().preorder(),
+            Expectation::Unconfirmed => self.waiting().unconfirmed(),
             Expectation::By(_) | Expectation::Usually(..) | Expectation::Month(_) | Expectation::NoDate => {
                 self.waiting().we_order()
             }
@@ -46,6 +47,7 @@ impl Texts {
             }
             Expectation::OnSale(day) => words.on_sale_from(self.day(day)),
             Expectation::NoDate => words.no_date().into(),
+            Expectation::Unconfirmed => words.unconfirmed_reason().into(),
         }
     }
 
@@ -83,7 +85,9 @@ impl Texts {
             order.expectation(item).filter(|expectation| held < open || matches!(expectation, Expectation::OnSale(_)));
         let mut whereabouts = Whereabouts::new(self, expectation);
         // "Available to order" would be wrong for a book that the customer has already ordered.
-        if let Some(expectation) = expectation.filter(|expectation| !matches!(expectation, Expectation::OnSale(_))) {
+        let is_special_order =
+            |expectation: &_| !matches!(expectation, Expectation::OnSale(_) | Expectation::Unconfirmed);
+        if let Some(expectation) = expectation.filter(is_special_order) {
             whereabouts.text = format!("{}. {}", self.waiting().special_order(), self.wait_date(expectation));
         }
         if (1..open).contains(&held) {

@@ -7,6 +7,7 @@ mod balances;
 mod book_list;
 mod covers;
 pub mod importing;
+mod outage;
 mod record;
 mod retirement;
 pub mod stocking;
@@ -21,6 +22,7 @@ use domain::{ItemId, ItemState, Problem, ProblemKind};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serve::stand_in::CatalogRouter;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -60,6 +62,7 @@ impl From<CatalogsError> for Problem {
 pub struct Catalogs {
     replicas: Replicas<ItemId, Option<ItemState>>,
     round_robin: Mutex<RoundRobin>,
+    router: CatalogRouter,
 }
 
 impl Catalogs {
@@ -69,8 +72,15 @@ impl Catalogs {
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
         let metric = "frontend_replica_reads_total";
+        let router = CatalogRouter::new(caller, &members);
         let replicas = Replicas::watch(Tier::Catalog, caller, members, paths::READ_ITEMS, REQUEST_TIMEOUT, metric);
-        Self { replicas, round_robin: Mutex::default() }
+        Self { replicas, round_robin: Mutex::default(), router }
+    }
+
+    /// Returns the router, which then knows the latest probes.
+    fn router(&self) -> &CatalogRouter {
+        self.router.remember(self.fleet().view());
+        &self.router
     }
 
     /// Returns the replicas and their states.
@@ -153,7 +163,7 @@ impl Catalogs {
     /// while one is down. When all are ready, a replica without units can get some from the others.
     pub async fn held_elsewhere(&self, item: ItemId) -> bool {
         let ready = self.fleet().ready();
-        if ready.len() == self.fleet().members().len() {
+        if ready.len() == self.fleet().members().len() || self.are_all_represented() {
             return false;
         }
         self.holders(item).await.is_ok_and(|held| {

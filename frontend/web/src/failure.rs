@@ -140,7 +140,6 @@ impl PageRefusal {
             status,
             &FailurePage {
                 frame: Frame::titled(request, title).unlisted(),
-                code: status.as_u16(),
                 title,
                 help,
                 detail: self.detail(texts),
@@ -211,7 +210,6 @@ struct Contact {
 #[template(path = "pages/failure.html")]
 struct FailurePage<'a> {
     frame: Frame,
-    code: u16,
     title: &'static str,
     help: &'static str,
     detail: Option<&'a str>,

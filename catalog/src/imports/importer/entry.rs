@@ -38,8 +38,7 @@ impl Importer {
             let id = self.next_id().await.map_err(unwritten)?;
             let book = NewBook { id, fields: fields.clone(), units: Some(units), drawn: true };
             let path = format!("{}&typed=true", self.batch_path());
-            let answer =
-                send_to_home(self.catalogs.caller.clone(), self.catalogs.home_of(id).clone(), path, vec![book]).await;
+            let answer = send_to_home(self.catalogs.clone(), self.catalogs.home_of(id).clone(), path, vec![book]).await;
             if answer.shelved.map_err(to_problem)?.taken.is_empty() {
                 self.wait_until_synced().await;
                 return Ok(EntryOutcome::Added(id));

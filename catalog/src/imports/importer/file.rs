@@ -1,6 +1,6 @@
 //! The steps of a file's import, which the desk and the command share.
 
-use super::{Importer, REQUEST_TIMEOUT, Stopped, with_retries};
+use super::{Importer, Stopped, with_retries};
 use crate::covers::examined;
 use crate::imports::{BATCH, CheckedFile, Plan, Tally, is_address, part};
 use book_files::Pictures;
@@ -92,7 +92,7 @@ impl Importer {
         let cause = Cause { by: self.by.clone(), way: ChangeKind::List(SupplierList::number(supplier)) };
         let request = NoteRequest { cause, item: None, text: note.to_string(), note: Some(note) };
         let catalog = &self.catalogs.members[0];
-        let send = || self.catalogs.caller.post::<_, ()>(catalog, paths::NOTE_CHANGE, &request, REQUEST_TIMEOUT);
+        let send = || self.catalogs.post::<()>(catalog, paths::NOTE_CHANGE, &request);
         if let Err(error) = with_retries(send).await {
             tracing::warn!(%error, "can't add a supplier's list to the record of changes");
         }

@@ -85,7 +85,7 @@ impl Stored for CatalogTables {
         let is_issued_here =
             |sale: &stock::KnownSale| sale.at.actor == me && sale.sale.number.0 % Numbers::LANES == lane;
         cached.has_issued_number |= books.new_sales().any(is_issued_here);
-        self.changes.note(me, books.changed_books().filter(|book| book.exists()));
+        self.changes.note(books.journals(), books.changed_books().filter(|book| book.exists()));
     }
 
     fn opening(&self) -> Op {

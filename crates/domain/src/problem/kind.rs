@@ -101,6 +101,8 @@ problem_kinds! {
     /// The replica is still checking its identity.
     Starting = "starting",
     Stopping = "stopping",
+    /// Another catalog does this work now, because a catalog is stopping or coming back.
+    HandedOver = "handed-over",
     /// The replica accepts no writes, because its actor is frozen or retired.
     ActorEnded = "ended",
     /// A queue is full.
@@ -327,7 +329,7 @@ mod tests {
         missing invalid broken-body broken-form broken-json wrong-media-type too-large too-slow too-often order-limit
         too-many-watchers no-host no-such-address method-not-allowed other-use refused internal not-encrypted no-token
         wrong-token no-cluster another-cluster not-meant no-session not-yours not-signed-in wrong-role starting stopping
-        ended
+        handed-over ended
         busy not-now expired unreachable no-answer member-missing disk-full no-database unreadable not-taken
         no-such-item no-longer-sold no-such-title no-such-topic no-such-cover other-book no-catalog search-building home-away
         not-home moving half done-unseen price-jump several-offers count-outdated not-noted sold-out not-enough other-basket

@@ -57,7 +57,7 @@ impl Map {
             let each = WIDTH / many;
             for (nth, replica) in (0..many).zip(&tier.replicas) {
                 let middle = each * nth + each / 2;
-                let state = replica.state.split(':').next().unwrap_or_default().to_owned();
+                let state = replica.state.split([':', ',']).next().unwrap_or_default().to_owned();
                 let left = middle.saturating_sub(BOX.0.min(each) / 2);
                 let behind = tier.behind.get(&replica.name).map(|entries| match entries {
                     0 => texts.desk_system().in_step().to_owned(),

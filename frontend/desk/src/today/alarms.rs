@@ -2,7 +2,7 @@
 
 use super::work::Work;
 use crate::backup_warnings;
-use crate::orders::{document_warnings, online};
+use crate::orders::{document_warnings, online, work_lists};
 use crate::setup;
 use domain::ItemState;
 use domain::calendar::{Date, add_days};
@@ -14,6 +14,7 @@ use operations::alarms::{Description, Overview, PAGE, Receiver};
 use settings::Setting;
 use settings::checklist::{SetupStep, StepState};
 use shop::Shop;
+use shop::order_reader::listing::Tab;
 use shop::orders::payment_provider::Status;
 use text::{Link, Texts};
 
@@ -61,13 +62,16 @@ pub(super) async fn alarms(
     let settings = shop.settings.current();
     let Overview { faults, sales } = operations.alarms.overview(texts);
     let from_fault = |fault: Description| {
-        // Which replicas are silent means nothing to sellers.
-        let text = if fault.is_outage { format!("{}. {sales}", fault.title) } else { fault.text };
+        let text = if fault.is_outage { format!("{} {sales}", fault.text) } else { fault.text };
         let text = [Some(text), fault.remark].into_iter().flatten().collect::<Vec<_>>().join(" ");
         let link = fault.link.unwrap_or_else(|| Link::new(PAGE, words.check_system()));
         Alarm { text, link: Some(link) }
     };
     let mut alarms: Vec<Alarm> = faults.into_iter().map(from_fault).collect();
+    if let Ok(orders @ 1..) = shop.buying.checkout.count_unconfirmed_orders().await {
+        let text = words.unconfirmed_orders().format(orders as u64);
+        alarms.push(Alarm::with_link(text, work_lists::href(Tab::Waiting), words.show_orders()));
+    }
     // The checklist asks a new shop for its mail server. It is an alarm only once a mail waits for it.
     let is_on_checklist =
         has_checklist && settings.sender().is_none() && work.is_some_and(|work| !work.has_waiting_mails);

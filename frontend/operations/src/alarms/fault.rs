@@ -14,7 +14,14 @@ use wire::alarms::AlarmKind;
 #[serde(rename_all = "snake_case")]
 pub(super) enum Fault {
     /// A replica is down, or not ready for this reason.
-    Replica { name: String, machine: Machine, reason: Option<String> },
+    Replica {
+        name: String,
+        machine: Machine,
+        reason: Option<String>,
+        /// The catalog that does its work, if it was stopped on purpose.
+        #[serde(default)]
+        stand_in: Option<String>,
+    },
     /// No catalog can sell these units until the command is run.
     Stranded { units: u64, command: String },
     /// These replicas are running out of space: on the disk of their machine, or below `MOST_DATA_MIB`.

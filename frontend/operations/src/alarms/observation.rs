@@ -48,6 +48,8 @@ pub(super) struct Replica {
     pub(super) name: ReplicaName,
     pub(super) machine: Machine,
     pub(super) state: State,
+    /// The catalog that does its work.
+    pub(super) stand_in: Option<String>,
     pub(super) disk: Option<DiskStatus>,
     pub(super) certificate: Option<CertificateStatus>,
     pub(super) clock_jump: Option<ClockJump>,
@@ -79,7 +81,8 @@ impl Replica {
             State::NotReady(reason) => Some(reason.clone()),
             State::Down(_) => None,
         };
-        Some(Fault::Replica { name: self.name.to_string(), machine: self.machine.clone(), reason })
+        let (machine, stand_in) = (self.machine.clone(), self.stand_in.clone());
+        Some(Fault::Replica { name: self.name.to_string(), machine, reason, stand_in })
     }
 }
 
@@ -141,7 +144,8 @@ impl Observation {
     /// Returns what customers notice. Nothing else counts beside [`Effect::NoSales`].
     pub(super) fn effects(&self) -> Vec<Effect> {
         let is_all_away = |tier| self.in_tier(tier).all(|replica| self.stores_nothing(replica));
-        let is_any_away = |tier| self.in_tier(tier).any(|replica| self.stores_nothing(replica));
+        let is_missed = |replica: &Replica| self.stores_nothing(replica) && replica.stand_in.is_none();
+        let is_any_away = |tier| self.in_tier(tier).any(is_missed);
         if is_all_away(Tier::Catalog) || is_all_away(Tier::Order) {
             return vec![Effect::NoSales];
         }
@@ -230,6 +234,7 @@ mod tests {
                 machine: Some(name.letter().into()),
                 name,
                 state,
+                stand_in: None,
                 disk: None,
                 certificate: None,
                 clock_jump: None,
@@ -251,6 +256,13 @@ mod tests {
             assert_eq!(shop(down).effects(), effects, "{down:?}");
         }
         assert_eq!(Observation { shares_database: true, ..shop(&["catalogB", "cartA", "cartC"]) }.effects(), []);
+    }
+
+    #[test]
+    fn customers_notice_nothing_of_a_catalog_that_has_a_stand_in() {
+        let mut shop = shop(&["catalogB"]);
+        shop.replicas[1].stand_in = Some("catalogA".into());
+        assert_eq!(shop.effects(), []);
     }
 
     #[test]

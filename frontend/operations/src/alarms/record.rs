@@ -288,7 +288,7 @@ mod tests {
     }
 
     fn down(name: &str) -> Fault {
-        Fault::Replica { name: name.into(), machine: None, reason: None }
+        Fault::Replica { name: name.into(), machine: None, reason: None, stand_in: None }
     }
 
     const NONE: [&str; 0] = [];

@@ -38,7 +38,7 @@ pub struct Description {
     pub is_raised: bool,
     /// Whether it is about replicas that are away, or have no room.
     pub is_outage: bool,
-    /// What a short notice has to add: why replicas are not ready, or that mails wait.
+    /// What a short notice has to add: that mails wait.
     pub remark: Option<String>,
     /// The jump of a clock that an administrator can confirm.
     pub clock_jump: Option<ClockJump>,
@@ -76,7 +76,8 @@ pub(super) fn public_text(fault: &Fault) -> String {
 fn title(texts: Texts, fault: &Fault) -> String {
     let words = texts.alarms();
     match fault {
-        Fault::Replica { name, .. } => words.outage(name),
+        Fault::Replica { name, stand_in: Some(_), .. } => words.planned_stop(name),
+        Fault::Replica { name, stand_in: None, .. } => words.outage(name),
         Fault::Stranded { .. } => words.stranded().into(),
         Fault::Disk { is_limit: false, is_full: true, .. } => words.disk_full().into(),
         Fault::Disk { is_limit: true, is_full: true, .. } => words.limit_reached().into(),
@@ -140,18 +141,20 @@ impl Writer<'_> {
         });
         let machines: BTreeSet<&str> = machines.collect();
         let names = |alarms: &[&Alarm]| join(alarms.iter().map(|alarm| alarm.fault.subject()), ", ");
-        let (silent, not_ready): (Vec<&Alarm>, Vec<&Alarm>) =
-            alarms.iter().partition(|alarm| matches!(alarm.fault, Fault::Replica { reason: None, .. }));
+        let (silent, explained): (Vec<&Alarm>, Vec<&Alarm>) =
+            alarms.iter().partition(|alarm| matches!(alarm.fault, Fault::Replica { reason: None, stand_in: None, .. }));
+        let is_planned = alarms.iter().all(|alarm| matches!(alarm.fault, Fault::Replica { stand_in: Some(_), .. }));
         let silence = (!silent.is_empty()).then(|| words.replicas_down(silent.len() as u64, names(&silent)));
-        let reasons = (!not_ready.is_empty()).then(|| join(not_ready.iter().map(|alarm| self.text(&alarm.fault)), " "));
+        let reasons = (!explained.is_empty()).then(|| join(explained.iter().map(|alarm| self.text(&alarm.fault)), " "));
         Some(Description {
-            title: if machines.is_empty() {
+            title: if is_planned {
+                words.planned_stop(names(alarms))
+            } else if machines.is_empty() {
                 words.outage(names(alarms))
             } else {
                 words.machine_outage(machines.len() as u64, join(&machines, ", "))
             },
             text: join(silence.iter().chain(&reasons), " "),
-            remark: reasons,
             action: join(check.as_deref().into_iter().chain([words.outage_action()]), " "),
             until_ms: alarms.iter().filter_map(|alarm| alarm.until_ms).max(),
             is_raised: alarms.iter().any(|alarm| alarm.is_raised),
@@ -195,6 +198,7 @@ impl Writer<'_> {
         let words = self.texts.alarms();
         let megabytes = |bytes: u64| self.texts.number(bytes / MEGABYTE);
         match fault {
+            Fault::Replica { name, stand_in: Some(stand_in), .. } => words.stands_in(name, stand_in),
             Fault::Replica { name, reason: None, .. } => words.replicas_down(1, name),
             Fault::Replica { name, reason: Some(reason), .. } => {
                 words.replica_not_ready(name, reason.trim_end_matches('.'))
@@ -410,11 +414,18 @@ mod tests {
 
     #[test]
     fn a_lost_machine_is_one_section() {
-        let lost = |name: &str| Fault::Replica { name: name.into(), machine: Some("192.0.2.7".into()), reason: None };
+        let lost = |name: &str| Fault::Replica {
+            name: name.into(),
+            machine: Some("192.0.2.7".into()),
+            reason: None,
+            stand_in: None,
+        };
         let message = first_message(&[lost("catalogB"), lost("orderB")], &[Effect::FewerCopies]);
         assert_eq!(message.subject, "Alarm: Outage on server 192.0.2.7");
         let paragraphs = [
-            "The shop is open and selling. Some copies can’t be bought for the time being.",
+            "The shop is open and selling. Until the missing catalog is back, orders for its copies wait for a \
+             confirmation. These have to wait too: packing or cancelling its orders, gift cards, limited discount \
+             codes, stock counts and new books.",
             "# Outage on server 192.0.2.7\n\
              catalogB, orderB aren’t responding. It began on 1 January 1970, 00:00 UTC.",
             "What to do: Check that server 192.0.2.7 is switched on and connected to the network. Run the first \
@@ -424,6 +435,16 @@ mod tests {
             "We’ll email you a reminder every day while this lasts, and let you know when it’s over.",
         ];
         assert_eq!(message.paragraphs, paragraphs);
+    }
+
+    #[test]
+    fn a_stopped_catalog_is_named_with_its_stand_in() {
+        let stand_in = Some("catalogA".into());
+        let message =
+            first_message(&[Fault::Replica { name: "catalogB".into(), machine: None, reason: None, stand_in }], &[]);
+        let section = "# Planned stop of catalogB\n\
+                       catalogB is stopped, and catalogA stands in. It began on 1 January 1970, 00:00 UTC.";
+        assert_eq!(message.paragraphs[..2], ["The shop is open and selling.", section]);
     }
 
     #[test]

@@ -15,6 +15,7 @@ mod later;
 mod limits;
 mod total;
 
+pub use crate::stock::queues::Outage;
 pub use gift_card::CardPurchase;
 pub use tier_clients::orders::PurchaseError;
 pub use total::order_totals;
@@ -144,6 +145,16 @@ impl Checkout {
         let request = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
         let request = Purchase { quote: purchase.quote.clone(), ..request };
         self.buy_with_id(request, purchase.recipient.as_ref(), purchase.from, seen).await
+    }
+
+    /// Returns which of these lines would have to wait for a catalog that does not respond.
+    pub async fn outage(&self, lines: &[Line]) -> Outage {
+        self.queues.outage(lines).await
+    }
+
+    /// Returns the number of orders that wait for a catalog; 0 unless there is an outage.
+    pub async fn count_unconfirmed_orders(&self) -> Result<usize, domain::Problem> {
+        self.queues.count_unconfirmed_orders().await
     }
 
     /// Returns the price of these books in cents, as far as this frontend knows it; `None` if no catalog answers.

@@ -170,10 +170,9 @@ impl Counter {
         self.checkout.order_of_key(&Buyer::counter(), key).await.map_err(|error| Problem::from(&error))
     }
 
-    /// Whether all catalogs answer. One that does not may have copies or orders that the others have not heard of.
+    /// Whether all catalogs answer or have a stand-in. Any other may have copies or orders that the rest have not heard of.
     pub fn knows_all_stock(&self) -> bool {
-        let fleet = self.catalogs.fleet();
-        fleet.ready().len() == fleet.members().len()
+        self.catalogs.are_all_represented()
     }
 
     /// Completes the sale that a key has already made, of other books than the caller has now.

@@ -92,6 +92,15 @@ impl<'a> Opening<'a> {
             Mail::Unobtainable(_) if order.paid_cents() > 0 => {
                 Self { subject, text: texts.waiting().unobtainable_and_paid_text(), button }
             }
+            Mail::Unobtainable(item) if order.terms.as_ref().is_some_and(|terms| terms.is_unconfirmed(item)) => {
+                Self { subject, text: texts.waiting().sold_meanwhile_text(), button }
+            }
+            Mail::Arrived if order.needed_only_confirmation() => {
+                let words = texts.waiting();
+                let is_due = progress::awaits_payment(order);
+                let subject = if is_due { words.confirmed_pay_subject() } else { words.confirmed_subject() };
+                Self { subject, text: words.confirmed_text(), button }
+            }
             Mail::Arrived if order.reductions().next().is_some() => {
                 Self { subject, text: texts.waiting().ahead_text(), button }
             }

@@ -34,6 +34,8 @@ pub fn awaits_payment(order: &Order) -> bool {
 pub fn state(texts: Texts, order: &Order) -> &'static str {
     if awaits_draws(order) {
         texts.gift_cards().being_checked()
+    } else if order.is_waiting() && order.needed_only_confirmation() {
+        texts.waiting().awaits_confirmation()
     } else if Tab::Waiting.contains(order) && !awaits_payment(order) {
         texts.waiting().state()
     } else if advance_payment::is_awaited(order) {
@@ -59,7 +61,9 @@ pub fn milestones(texts: Texts, order: &Order) -> Vec<Milestone> {
         (texts.orders().ready(), texts.orders().collected())
     };
     let mut steps = vec![(texts.order_page().ordered(), true)];
-    let books_here = (texts.waiting().books_here(), !order.is_waiting());
+    let words = texts.waiting();
+    let end_of_wait = if order.needed_only_confirmation() { words.confirmed() } else { words.books_here() };
+    let books_here = (end_of_wait, !order.is_waiting());
     steps.extend(order.is_paid_on_arrival().then_some(books_here));
     if advance_payment::deadline_ms(order).is_some() {
         steps.push((
@@ -152,7 +156,8 @@ fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
             return vec![prepaid_terms(texts, gets_mails)];
         }
         let nothing_due = (order.paid_cents() == 0).then(|| format!("{}.", texts.waiting().nothing_due()));
-        return nothing_due.into_iter().chain([waiting_terms(settings, texts, terms.payment, gets_mails)]).collect();
+        let terms = waiting_terms(settings, texts, terms.payment, gets_mails, order.needed_only_confirmation());
+        return nothing_due.into_iter().chain([terms]).collect();
     }
     if order.has_lost_copies() {
         return vec![texts.waiting().gets_next_copy().into()];
@@ -169,10 +174,21 @@ fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
     [packing.to_owned(), news.to_owned()].into_iter().chain(keeping).collect()
 }
 
-/// Returns what a customer who waits for books can expect.
-pub fn waiting_terms(settings: &ShopSettings, texts: Texts, method: Payment, gets_mails: bool) -> String {
+/// Returns what a customer who waits for books, or only for their confirmation, can expect.
+pub fn waiting_terms(
+    settings: &ShopSettings,
+    texts: Texts,
+    method: Payment,
+    gets_mails: bool,
+    needs_only_confirmation: bool,
+) -> String {
     let words = texts.waiting();
-    let keeping = if gets_mails { words.keeps_and_writes() } else { words.keeps_and_shows() };
+    let keeping = match (needs_only_confirmation, gets_mails) {
+        (true, true) => words.confirms_and_writes(),
+        (true, false) => words.confirms_and_shows(),
+        (false, true) => words.keeps_and_writes(),
+        (false, false) => words.keeps_and_shows(),
+    };
     let then = if payment_method::is_in_advance(method) {
         words.then_pay(settings.advance_days().into())
     } else {

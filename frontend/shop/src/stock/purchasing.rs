@@ -52,7 +52,9 @@ pub struct WaitingLine<'a> {
 pub fn lines_by_book<'a>(queue: &'a [ListedOrder], zone: &Zone) -> BTreeMap<ItemId, Vec<WaitingLine<'a>>> {
     let mut lines: BTreeMap<ItemId, Vec<_>> = BTreeMap::new();
     for listed in queue {
-        for (item, copies) in missing_lines(&listed.order) {
+        // The copies of an unconfirmed line are in the shop.
+        let is_to_come = |(item, _): &(ItemId, u32)| listed.order.unconfirmed_items().all(|other| other != *item);
+        for (item, copies) in missing_lines(&listed.order).filter(is_to_come) {
             let last_day = delays::last_day(&listed.order, item, zone);
             lines.entry(item).or_default().extend(last_day.map(|last_day| WaitingLine { listed, copies, last_day }));
         }

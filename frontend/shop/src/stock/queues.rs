@@ -5,6 +5,9 @@
 //! catalog. Until a copy has its order, the order tier keeps newcomers from buying it.
 
 mod sweep;
+mod unconfirmed;
+
+pub use unconfirmed::Outage;
 
 use super::split_delivery;
 use crate::books::browse::Browse;
@@ -21,6 +24,7 @@ use serve::clock;
 use settings::SettingsStore;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tier_clients::catalogs::Catalogs;
 use tier_clients::orders::{OrderLookupError, Orders};
@@ -41,6 +45,8 @@ pub struct Queues {
     reader: Arc<OrderReader>,
     browse: Browse,
     settings: Arc<SettingsStore>,
+    /// False once a sweep has found no unconfirmed line, until the next outage. Most sweeps then needn't read the whole queue.
+    may_have_unconfirmed_lines: AtomicBool,
 }
 
 #[expect(clippy::disallowed_methods, reason = "these are the ways that allot copies to waiting orders")]
@@ -82,6 +88,7 @@ impl Queues {
             reader: Arc::clone(reader),
             browse: reader.browse.clone(),
             settings: Arc::clone(&reader.settings),
+            may_have_unconfirmed_lines: AtomicBool::new(false),
         }
     }
 
@@ -97,6 +104,9 @@ impl Queues {
 
     /// Gives a new order the free copies of its awaited lines, if it is their turn.
     pub(crate) async fn after_sale(&self, order: &Order) {
+        if order.unconfirmed_items().next().is_some() {
+            self.may_have_unconfirmed_lines.store(true, Ordering::SeqCst);
+        }
         if order.is_waiting() {
             self.allot_books(order.awaited_lines().iter().map(|line| line.item).collect()).await;
         }

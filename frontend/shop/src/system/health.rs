@@ -10,6 +10,7 @@ pub use machines::describe as describe_machines;
 
 use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
+use serve::stand_in::stand_in_for;
 use serve::{Fleet, Seen, State, clock};
 use std::time::Instant;
 use text::Texts;
@@ -114,16 +115,24 @@ impl ReplicaHealth {
 
 /// Returns the replicas of one tier by name, for operators: in English, with the reported reasons.
 pub fn replicas(texts: Texts, fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
-    let now_ms = clock::now_ms();
-    fleet.view().iter().map(|seen| for_operators(texts, seen, last, now_ms)).collect()
+    let view = fleet.view();
+    view.iter().map(|seen| for_operators(texts, seen, &view, last)).collect()
 }
 
-/// Returns one replica at `now_ms`, for operators.
-pub fn for_operators(texts: Texts, seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
-    let mut replica = replica(texts, seen, last, now_ms);
+/// Returns one replica of a `tier`, for operators.
+pub fn for_operators(texts: Texts, seen: &Seen, tier: &[Seen], last: Option<&ReplicaName>) -> Replica {
+    let mut replica = replica(texts, seen, last, clock::now_ms());
     replica.href = format!("/desk/replicas/{}", seen.member.name);
-    if let State::NotReady(reason) = &seen.state {
-        replica.state = format!("{}: {reason}", replica.state);
+    match (&seen.state, stand_in_for(tier, seen.member.name.as_str())) {
+        (State::NotReady(reason), _) => replica.state = format!("{}: {reason}", replica.state),
+        (State::Down(_), Some(stand_in)) => {
+            replica.style = "waiting";
+            replica.state = texts.desk_system().stopped_with_stand_in(&stand_in.name);
+        }
+        (State::Down(_), None) => {
+            replica.state = format!("{}: {}", replica.state, texts.desk_system().not_responding());
+        }
+        (State::Ready | State::Unknown, _) => {}
     }
     let layout = CartDetail::from_json(&seen.detail).layout;
     let journals = JournalDetail::from_json(&seen.detail);

@@ -84,8 +84,13 @@ impl CartWords {
         refused: &[Shortfall],
         may_wait: bool,
     ) -> Self {
-        let line = |line| {
-            LineWords::from_line(shop, texts, line, refused.iter().find(|short| short.item == line.item), may_wait)
+        let offered = cart.offered_lines().filter(|_| may_wait).unwrap_or_default();
+        let outage = &shop.buying.checkout.outage(&offered).await;
+        let line = async |line: &CartLine| {
+            let refused = refused.iter().chain(&outage.shortfalls).find(|short| short.item == line.item);
+            let words = LineWords::from_line(shop, texts, line, refused, may_wait).await;
+            let is_unconfirmed = words.short.is_none() && outage.is_unconfirmed(line.item);
+            LineWords { expectation: words.expectation.or(is_unconfirmed.then_some(Expectation::Unconfirmed)), ..words }
         };
         let lines = join_all(cart.lines.iter().map(line)).await;
         let total = CartSnapshot::from(cart).total.map(|cents| texts.money(cents, &shop.currency));
@@ -130,6 +135,14 @@ impl CartWords {
         self.lines.iter().any(|line| line.expectation.is_some())
     }
 
+    /// Names the books whose copies can't be confirmed now, and says what follows; `None` if there are none.
+    pub(super) fn outage_note(&self, frame: &Frame) -> Option<String> {
+        let words = frame.texts.waiting();
+        let unconfirmed = self.lines.iter().filter(|line| line.is_unconfirmed());
+        let books: Vec<String> = unconfirmed.map(|line| words.cannot_confirm(line.quantity, &line.title)).collect();
+        (!books.is_empty()).then(|| format!("{} {}", books.join(" "), words.order_unconfirmed()))
+    }
+
     /// Says where the book of a line is, if any line waits.
     pub(super) fn whereabouts(&self, frame: &Frame, line: &LineWords) -> Option<text::Whereabouts> {
         (self.waits() && line.short.is_none()).then(|| text::Whereabouts::new(frame.texts, line.expectation))
@@ -142,6 +155,10 @@ impl CartWords {
 }
 
 impl LineWords {
+    pub(super) fn is_unconfirmed(&self) -> bool {
+        self.expectation.is_some_and(Expectation::is_unconfirmed)
+    }
+
     async fn from_line(
         shop: &Shop,
         texts: Texts,

@@ -5,6 +5,10 @@ use crate::macros::texts;
 texts! {
     alarms: AlarmTexts {
         outage(names): en "Outage of {names}", de "Ausfall von {names}";
+        planned_stop(names): en "Planned stop of {names}", de "Geplanter Stopp von {names}";
+        stands_in(name, stand_in):
+            en "{name} is stopped, and {stand_in} stands in.",
+            de "{name} ist gestoppt und wird von {stand_in} vertreten.";
         machine_outage(count, addresses):
             en { One: "Outage on server {addresses}", Other: "Outage on servers {addresses}" },
             de { One: "Ausfall auf dem Server {addresses}", Other: "Ausfall auf den Servern {addresses}" };
@@ -171,8 +175,8 @@ texts! {
             en "However, customers see a security warning in their browser because the shop’s certificate has expired.",
             de "Ihre Kundschaft sieht im Browser allerdings eine Sicherheitswarnung, weil das Zertifikat abgelaufen ist.";
         fewer_copies:
-            en "Some copies can’t be bought for the time being.",
-            de "Einige Exemplare können vorübergehend nicht gekauft werden.";
+            en "Until the missing catalog is back, orders for its copies wait for a confirmation. These have to wait too: packing or cancelling its orders, gift cards, limited discount codes, stock counts and new books.",
+            de "Bis der fehlende Katalog zurück ist, warten Bestellungen seiner Exemplare auf eine Bestätigung. Außerdem müssen warten: das Packen und Stornieren seiner Bestellungen, Gutscheine, begrenzte Rabattcodes, Zählungen und neue Bücher.";
         no_carts:
             en "Baskets, lists and accounts may not work.",
             de "Warenkörbe, Listen und Konten funktionieren womöglich nicht.";

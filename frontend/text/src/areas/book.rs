@@ -9,7 +9,7 @@ texts! {
         last_copy: en "Last copy", de "Letztes Exemplar";
         few_left(left): en "Only {left} left", de "Nur noch {left} vorrätig";
         in_stock: en "In stock", de "Vorrätig";
-        held_elsewhere: en "Temporarily unavailable", de "Vorübergehend nicht verfügbar";
+        held_elsewhere: en "To be confirmed", de "Noch nicht bestätigt";
 
         see_order: en "View that order", de "Zu dieser Bestellung";
         stale:
@@ -18,8 +18,8 @@ texts! {
         first_published(year): en "First published {year}", de "Erstmals erschienen {year}";
         buy_now: en "Buy now", de "Jetzt kaufen";
         held_elsewhere_hint:
-            en "We can’t confirm our stock of this book right now. You can still try to buy it, or come back in a moment.",
-            de "Wir können den Bestand dieses Buches gerade nicht bestätigen. Sie können den Kauf trotzdem versuchen oder gleich noch einmal vorbeischauen.";
+            en "We can’t confirm our stock of this book right now. You can still order it, and you pay nothing until we’ve confirmed your order.",
+            de "Wir können den Bestand dieses Buches gerade nicht bestätigen. Sie können es trotzdem bestellen und zahlen erst, wenn wir Ihre Bestellung bestätigt haben.";
         all_sold: en "We’ve sold all our copies.", de "Alle Exemplare sind verkauft.";
         more_in_topic:
             en { before: "See more in ", after: "." },

@@ -61,8 +61,13 @@ texts! {
             en "None. Every copy is held by a catalog that is responding.",
             de "Keine. Jedes Exemplar gehört zu einem erreichbaren Katalog.";
         stranded_hint:
-            en "These copies are held by a catalog that isn’t responding or has lost its data. Retire that catalog so that another one can sell them.",
-            de "Diese Exemplare gehören zu einem Katalog, der nicht antwortet oder seine Daten verloren hat. Legen Sie ihn still, dann kann ein anderer sie verkaufen.";
+            en "Some copies are held by a catalog that has lost its data or left the shop. Retire that catalog so that another one can sell them.",
+            de "Einige Exemplare gehören zu einem Katalog, der seine Daten verloren hat oder entfernt wurde. Legen Sie ihn still, dann kann ein anderer sie verkaufen.";
+        silent_hint:
+            en "Some copies are held by a catalog that isn’t responding. Start it again or repair its connection, and they are back on sale. No other catalog can take them over, because that one may still be selling them.",
+            de "Einige Exemplare gehören zu einem Katalog, der nicht antwortet. Starten Sie ihn wieder oder reparieren Sie seine Verbindung, dann sind sie wieder im Verkauf. Da er sie vielleicht noch verkauft, darf das kein anderer Katalog.";
+        not_responding: en "not responding", de "antwortet nicht";
+        stopped_with_stand_in(stand_in): en "Stopped, and {stand_in} stands in", de "Gestoppt, {stand_in} vertritt ihn";
         catalog: en "Catalog", de "Katalog";
         units: en "Copies", de "Exemplare";
         titles: en "Titles", de "Titel";

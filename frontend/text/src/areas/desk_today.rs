@@ -40,6 +40,16 @@ texts! {
         stale:
             en "The latest orders may be missing here. Reload the page in a moment.",
             de "Die neuesten Bestellungen fehlen hier vielleicht. Laden Sie die Seite gleich noch einmal.";
+        unconfirmed_orders:
+            en {
+                One: "{n} order is waiting for the catalog, and will be confirmed automatically.",
+                Other: "{n} orders are waiting for the catalog, and will be confirmed automatically.",
+            },
+            de {
+                One: "{n} Bestellung wartet auf den Katalog und wird automatisch bestätigt.",
+                Other: "{n} Bestellungen warten auf den Katalog und werden automatisch bestätigt.",
+            };
+        show_orders: en "Show orders", de "Bestellungen anzeigen";
         orders_unavailable:
             en "Orders can’t be loaded at the moment, so this page is incomplete.",
             de "Die Bestellungen lassen sich gerade nicht laden, daher ist diese Seite unvollständig.";

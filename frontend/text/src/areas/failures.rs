@@ -122,10 +122,10 @@ texts! {
                 "Es gab zu viele Versuche in kurzer Zeit, deshalb wurde dieser nicht ausgeführt.",
             );
         catalog_unavailable:
-            en ("We can’t show our books right now", "This usually only lasts a few seconds. Please reload the page."),
+            en ("We can’t show our books right now", "Please try again a little later."),
             de (
                 "Wir können unsere Bücher gerade nicht anzeigen",
-                "Das dauert meist nur wenige Sekunden. Bitte laden Sie die Seite neu.",
+                "Bitte versuchen Sie es etwas später noch einmal.",
             );
         search_not_ready:
             en (
@@ -166,11 +166,11 @@ texts! {
         copy_unavailable:
             en (
                 "This copy is temporarily unavailable",
-                "We can’t confirm the last copy right now, so nothing has been ordered. This usually only lasts a few seconds.",
+                "We can’t confirm the last copy right now, so nothing has been ordered. Please try again later.",
             ),
             de (
                 "Dieses Exemplar ist vorübergehend nicht verfügbar",
-                "Wir können das letzte Exemplar gerade nicht zusagen, deshalb wurde nichts bestellt. Das dauert meist nur wenige Sekunden.",
+                "Wir können das letzte Exemplar gerade nicht zusagen, deshalb wurde nichts bestellt. Bitte versuchen Sie es später noch einmal.",
             );
         copy_stranded:
             en (

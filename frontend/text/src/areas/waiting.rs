@@ -1,4 +1,4 @@
-//! What customers read about books that the shop has to order.
+//! What customers read about books that the shop has to order, or can't confirm at once.
 
 use crate::macros::texts;
 
@@ -48,6 +48,46 @@ texts! {
         arrived_text:
             en "Good news: everything in your order has arrived at the shop.",
             de "gute Nachrichten: Ihre Bestellung ist vollständig bei uns eingetroffen.";
+
+        unconfirmed: en "To be confirmed", de "Noch nicht bestätigt";
+        unconfirmed_reason:
+            en "We can’t check our stock of this book right now",
+            de "Wir können den Bestand dieses Buches gerade nicht prüfen";
+        cannot_confirm(copies, title):
+            en {
+                One: "We can’t confirm the last copy of {title} right now.",
+                Other: "We can’t confirm the last copies of {title} right now.",
+            },
+            de {
+                One: "Wir können das letzte Exemplar von {title} gerade nicht zusagen.",
+                Other: "Wir können die letzten Exemplare von {title} gerade nicht zusagen.",
+            };
+        order_unconfirmed:
+            en "You can still order. You pay nothing until we’ve confirmed your order, and nothing for a copy that turns out to be sold.",
+            de "Sie können trotzdem bestellen. Sie zahlen erst, wenn wir Ihre Bestellung bestätigt haben, und nichts für ein Exemplar, das schon verkauft ist.";
+        unconfirmed_now:
+            en "We can’t confirm a book right now. Please tell us whether you’d still like to order it.",
+            de "Wir können ein Buch gerade nicht zusagen. Bitte entscheiden Sie, ob Sie es trotzdem bestellen möchten.";
+        leave_out: en "Leave it out", de "Ohne dieses Buch bestellen";
+        confirms_and_writes:
+            en "We’ll email you as soon as we can confirm your order.",
+            de "Sobald wir Ihre Bestellung bestätigen können, benachrichtigen wir Sie per E-Mail.";
+        confirms_and_shows:
+            en "Your order page will show when we’ve confirmed your order.",
+            de "Sobald wir Ihre Bestellung bestätigt haben, sehen Sie das auf der Seite Ihrer Bestellung.";
+        when_confirmed: en "Once we’ve confirmed your order", de "Sobald wir Ihre Bestellung bestätigt haben";
+        awaits_confirmation: en "Awaiting confirmation", de "Wartet auf Bestätigung";
+        confirmed: en "Confirmed", de "Bestätigt";
+        confirmed_subject: en "Your order is confirmed", de "Ihre Bestellung ist bestätigt";
+        confirmed_pay_subject:
+            en "Your order is confirmed and payment is due",
+            de "Ihre Bestellung ist bestätigt, die Zahlung ist jetzt fällig";
+        confirmed_text:
+            en "Good news: we’ve checked our stock, and the books below are yours.",
+            de "gute Nachrichten: Wir haben unseren Bestand geprüft und die folgenden Bücher für Sie reserviert.";
+        sold_meanwhile_text:
+            en "We’re sorry, but a book that we couldn’t confirm when you ordered has been sold to someone else. You won’t have to pay for it.",
+            de "leider ist ein Buch, das wir Ihnen bei der Bestellung nicht zusagen konnten, inzwischen verkauft. Sie zahlen dafür selbstverständlich nichts.";
 
         postponed_subject: en "New date for your order", de "Neuer Termin für Ihre Bestellung";
         postponed_text:

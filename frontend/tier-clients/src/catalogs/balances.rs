@@ -45,10 +45,17 @@ impl Catalogs {
         &self,
         request: &BalanceRequest,
     ) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
+        self.router.retry(|| self.ask_each_to_change(request)).await
+    }
+
+    async fn ask_each_to_change(
+        &self,
+        request: &BalanceRequest,
+    ) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
         let mut ready = self.fleet().ready();
         ready.sort_by(|one, other| one.name.cmp(&other.name));
         let mut failure = Problem::definite(503, ProblemKind::BalancesUnavailable, "a catalog is not responding");
-        // Only the first catalog accepts, unless they share a database.
+        // Only the first catalog or its stand-in accepts, unless they share a database.
         for member in ready {
             let answer = self.replicas.caller().post(&member, paths::CHANGE_BALANCES, request, CHANGE_TIMEOUT).await;
             match answer.map_err(|error| to_problem(&member, error)) {

@@ -8,6 +8,7 @@ use journal::Hash;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value;
 use serve::CallError;
+use serve::stand_in::Target;
 use std::time::Duration;
 use wire::paths;
 
@@ -34,8 +35,8 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn set_cover(&self, item: ItemId, picture: Bytes, by: &OperatorName) -> Result<ItemState, Problem> {
         let (caller, path) = (self.replicas.caller(), cover_path(item, by));
-        let put = async |member: Member| {
-            caller.put_bytes::<Value>(&member, &path, picture.clone(), REQUEST_TIMEOUT).await.map(drop)
+        let put = async |to: Target| {
+            caller.put_bytes::<Value>(&to.member, &path, picture.clone(), REQUEST_TIMEOUT).await.map(drop)
         };
         self.change_at_home(item, true, put).await
     }
@@ -46,8 +47,8 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn take_cover_away(&self, item: ItemId, by: &OperatorName) -> Result<ItemState, Problem> {
         let (caller, path) = (self.replicas.caller(), cover_path(item, by));
-        self.change_at_home(item, true, async |member| {
-            caller.delete::<Value>(&member, &path, REQUEST_TIMEOUT).await.map(drop)
+        self.change_at_home(item, true, async |to| {
+            caller.delete::<Value>(&to.member, &path, REQUEST_TIMEOUT).await.map(drop)
         })
         .await
     }

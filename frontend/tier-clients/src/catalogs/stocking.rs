@@ -1,7 +1,7 @@
 //! Sends an operator's changes of books and stock to the catalogs.
 //!
 //! A relative stock change has an idempotency key. Only the book's home applies it, because the home detects repetitions. A
-//! price has no key: another catalog may set it if the home is down or full.
+//! price has no key: another catalog may set it if the home is down or full. A stand-in takes the place of a stopped home.
 
 mod many;
 
@@ -12,6 +12,7 @@ use placement::home;
 use serde::Serialize;
 use serde_json::Value;
 use serve::CallError;
+use serve::stand_in::Target;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use wire::book::{BookEdit, BookEntry, EntryOutcome};
@@ -72,8 +73,8 @@ impl Catalogs {
         let reference = key.map_or_else(|| format!("delta-{}", uuid::Uuid::new_v4()), key_reference);
         let adjust = StockAdjustment { item, delta: units, reference, by: by.clone() };
         let caller = self.replicas.caller();
-        self.change_at_home(item, key.is_none(), async |member| {
-            caller.post(&member, paths::ADJUST_STOCK, &adjust, REQUEST_TIMEOUT).await
+        self.change_at_home(item, key.is_none(), async |to| {
+            caller.post(&to.member, &to.path(paths::ADJUST_STOCK), &adjust, REQUEST_TIMEOUT).await
         })
         .await
     }
@@ -86,7 +87,8 @@ impl Catalogs {
         let path = paths::item(item);
         let change = ItemUpdate { cost: Some(price), by: by.clone(), ..ItemUpdate::default() };
         let caller = self.replicas.caller();
-        let put = async |member| caller.put::<_, Value>(&member, &path, &change, REQUEST_TIMEOUT).await.map(|_| ());
+        let put =
+            async |to: Target| caller.put::<_, Value>(&to.member, &path, &change, REQUEST_TIMEOUT).await.map(|_| ());
         self.change_at_home(item, true, put).await
     }
 
@@ -95,7 +97,8 @@ impl Catalogs {
     /// # Errors
     /// The catalog's refusal, or 503.
     pub async fn edit_book(&self, edit: &BookEdit) -> Result<ItemState, Problem> {
-        let send = async |member| self.replicas.caller().post(&member, paths::EDIT_BOOK, edit, REQUEST_TIMEOUT).await;
+        let send =
+            async |to: Target| self.replicas.caller().post(&to.member, paths::EDIT_BOOK, edit, REQUEST_TIMEOUT).await;
         self.change_at_home(edit.item, true, send).await
     }
 
@@ -104,10 +107,13 @@ impl Catalogs {
     /// # Errors
     /// The catalog's refusal, or 503.
     pub async fn enter_book(&self, entry: &BookEntry) -> Result<EntryOutcome, Problem> {
-        let member =
-            self.ready_in_turn().into_iter().next().ok_or_else(|| super::CatalogsError(self.fleet().summary()))?;
-        let outcome = self.replicas.caller().post(&member, paths::ENTER_BOOK, entry, ENTRY_TIMEOUT).await;
-        outcome.map_err(|error| to_problem(&member, error))
+        let enter = || async {
+            let member =
+                self.ready_in_turn().into_iter().next().ok_or_else(|| super::CatalogsError(self.fleet().summary()))?;
+            let outcome = self.replicas.caller().post(&member, paths::ENTER_BOOK, entry, ENTRY_TIMEOUT).await;
+            outcome.map_err(|error| to_problem(&member, error))
+        };
+        self.router.retry(enter).await
     }
 
     /// Books a count of the shelf, and returns its outcome and the book. The catalog refuses if any catalog replica can't be
@@ -125,7 +131,8 @@ impl Catalogs {
     ) -> Result<(CountOutcome, ItemState), Problem> {
         let request = CountRequest { key, books: BTreeMap::from([(item, count)]), force, cause };
         let caller = self.replicas.caller();
-        let send = async |member| caller.post(&member, paths::COUNT_SHELF, &request, REQUEST_TIMEOUT).await;
+        let send =
+            async |to: Target| caller.post(&to.member, &to.path(paths::COUNT_SHELF), &request, REQUEST_TIMEOUT).await;
         let (member, mut outcomes): (_, BTreeMap<ItemId, CountOutcome>) = self.ask_home(item, force, send).await?;
         let outcome = outcomes.remove(&item).ok_or_else(|| shortfall::no_such_item(item))?;
         Ok((outcome, self.read_from(&member, item).await?))
@@ -135,8 +142,8 @@ impl Catalogs {
     pub async fn shelf_stock(&self, item: ItemId) -> Option<ShelfStock> {
         let caller = self.replicas.caller();
         let member = self.ranked(item).into_iter().find(|member| !self.fleet().is_down(&member.name))?;
-        let mut shelves: BTreeMap<ItemId, ShelfStock> =
-            caller.post(&member, paths::READ_SHELVES, &[item], REQUEST_TIMEOUT).await.ok()?;
+        let read = async |to: Target| caller.post(&to.member, paths::READ_SHELVES, &[item], REQUEST_TIMEOUT).await;
+        let (_, mut shelves): (_, BTreeMap<ItemId, ShelfStock>) = self.router().call(&member, read).await.ok()?;
         shelves.remove(&item)
     }
 
@@ -146,7 +153,7 @@ impl Catalogs {
         &self,
         item: ItemId,
         elsewhere: bool,
-        change: impl Fn(Member) -> F,
+        change: impl Fn(Target) -> F,
     ) -> Result<ItemState, Problem> {
         let (member, ()) = self.ask_home(item, elsewhere, change).await?;
         self.read_from(&member, item).await
@@ -157,12 +164,12 @@ impl Catalogs {
         &self,
         item: ItemId,
         elsewhere: bool,
-        change: impl Fn(Member) -> F,
+        change: impl Fn(Target) -> F,
     ) -> Result<(Member, T), Problem> {
         let mut answer = Err(Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs."));
         for member in self.ranked(item) {
-            let error = match change(member.clone()).await {
-                Ok(response) => return Ok((member, response)),
+            let error = match self.router().call(&member, &change).await {
+                Ok(answer) => return Ok(answer),
                 Err(error) => error,
             };
             let goes_on = elsewhere && may_try_another_catalog(&error);
@@ -180,24 +187,24 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn shelve(&self, book: &NewBook) -> Result<ItemState, Problem> {
         let NewBook { id, title, topic, price, units } = book;
-        let none = || Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs.");
-        let at = self.ranked(*id).into_iter().next().ok_or_else(none)?;
         let books = [BookAddition { id: *id, fields: AddedFields { title, topic, cost: *price }, units: *units }];
-        let shelved: Result<Value, _> =
-            self.replicas.caller().post(&at, paths::IMPORT_BOOKS, &books, REQUEST_TIMEOUT).await;
-        shelved.map_err(|error| to_problem(&at, error))?;
-        self.read_from(&at, *id).await
+        let caller = self.replicas.caller();
+        self.change_at_home(*id, false, async |to| {
+            caller.post::<_, Value>(&to.member, &to.path(paths::IMPORT_BOOKS), &books, REQUEST_TIMEOUT).await.map(drop)
+        })
+        .await
     }
 
     /// Returns the book from the catalog that has just changed it, because others may not know the change yet.
     async fn read_from(&self, member: &Member, item: ItemId) -> Result<ItemState, Problem> {
-        let read: Result<Vec<Option<ItemState>>, _> =
-            self.replicas.caller().post(member, paths::READ_ITEMS, &[item], REQUEST_TIMEOUT).await;
+        let caller = self.replicas.caller();
+        let read = async |to: Target| caller.post(&to.member, paths::READ_ITEMS, &[item], REQUEST_TIMEOUT).await;
+        let read: Result<(_, Vec<Option<ItemState>>), _> = self.router().call(member, read).await;
         let unseen = |reason: String| {
             let message = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";
             Problem::uncertain(503, ProblemKind::SavedButUnreadable, message).because(reason)
         };
-        let state = read.map_err(|error| unseen(error.to_string()))?.into_iter().flatten().next();
+        let state = read.map_err(|error| unseen(error.to_string()))?.1.into_iter().flatten().next();
         state.ok_or_else(|| unseen(format!("{} does not have the book that it has just changed", member.name)))
     }
 
@@ -209,10 +216,11 @@ impl Catalogs {
     }
 }
 
-/// Whether the catalog has certainly not made the change, because it could not be reached or its disk is full.
+/// Whether the catalog has certainly not made the change, because it could not be reached or may not write.
 fn may_try_another_catalog(error: &CallError) -> bool {
-    let is_full = matches!(error, CallError::Refused { problem, .. } if problem.status == 507);
-    error.definite() && (is_full || error.shows_it_is_down())
+    let is_read_only = |problem: &Problem| problem.status == 507 || problem.kind == ProblemKind::HandedOver;
+    let is_read_only = matches!(error, CallError::Refused { problem, .. } if is_read_only(problem));
+    error.definite() && (is_read_only || error.shows_it_is_down())
 }
 
 /// Returns the catalog's own refusal, or an error that it did not answer.

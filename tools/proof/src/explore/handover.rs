@@ -30,8 +30,8 @@ impl Model {
         }
     }
 
-    /// Whether a replica is the home of the book and of all orders, or stands in for it. The home is the last replica.
-    pub(super) fn acts_for_home(&self, world: &World, at: usize) -> bool {
+    /// Whether a replica is the home of the book, or stands in for it. The home is the last replica.
+    fn acts_for_home(&self, world: &World, at: usize) -> bool {
         let home = world.replicas[self.replicas - 1].disk.identity;
         home.is_some_and(|home| world.replicas[at].journals().contains(&home))
     }

@@ -67,18 +67,22 @@ impl Model {
         let recorded = match self.commit(world, at, vec![command(None, false)?])?.pop()?.advanced() {
             Ok(recorded) => recorded,
             Err(error) => {
-                let retired = &world.replicas[at].disk.held.retired;
+                let replica = &world.replicas[at];
+                let writes_heir =
+                    |seller| replica.disk.held.heir_of(seller).is_some_and(|heir| replica.journals().contains(&heir));
                 let instead_of = match error {
-                    AdvanceError::DecidedBy(seller)
-                        if self.acts_for_home(world, at) && retired.contains_key(&seller) =>
-                    {
-                        Some(seller)
-                    }
+                    AdvanceError::DecidedBy(seller) if writes_heir(seller) => Some(seller),
                     AdvanceError::SeveralSales => None,
                     _ => return None,
                 };
-                self.read_all_journals(world, at)?;
-                self.commit(world, at, vec![command(instead_of, true)?])?.pop()?.advanced().ok()?
+                match self.commit(world, at, vec![command(instead_of, false)?])?.pop()?.advanced() {
+                    Ok(recorded) => recorded,
+                    Err(AdvanceError::SeveralSales) => {
+                        self.read_all_journals(world, at)?;
+                        self.commit(world, at, vec![command(instead_of, true)?])?.pop()?.advanced().ok()?
+                    }
+                    Err(_) => return None,
+                }
             }
         };
         if newest_fill(&recorded.advances, BOOK).is_some_and(|fill| fill.revision > MAX_REVISION) {

@@ -97,7 +97,7 @@ pub enum Reached {
 
 fn fingerprint(disk: &Disk<Catalog>, to: &mut impl Hasher) {
     // A head commits to all entries before it, and the fold is computed from the journals.
-    let Held { heads, frozen, retired, handovers } = &disk.held;
+    let Held { heads, frozen, retired, handovers, .. } = &disk.held;
     (disk.identity, handovers.len()).hash(to);
     for (actor, head) in heads {
         (actor, head.seq, head.hash).hash(to);

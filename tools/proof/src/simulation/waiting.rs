@@ -83,30 +83,32 @@ impl OrderNode {
 }
 
 impl CatalogNode {
-    /// Does what `catalog/src/seller/steps.rs` does. The first catalog is the home of all orders.
+    /// Does what `catalog/src/seller/steps.rs` does.
     pub(super) async fn update_waiting(&self, world: &Rc<World>, request: WaitingRequest) -> Option<RecordedSale> {
         let command = |instead_of, has_all_journals| Command::UpdateWaiting {
             request: request.clone(),
             instead_of,
             has_all_journals,
         };
-        let instead_of = match self.decide(world, command(None, false)).await.ok()?.advanced() {
-            Ok(_) => return self.gather_and_update(world, &request, command(None, false)).await,
-            Err(AdvanceError::DecidedBy(seller))
-                if self.replica.node == 0 && self.replica.shown().retired.contains_key(&seller) =>
-            {
-                Some(seller)
+        let (mut instead_of, mut has_all_journals) = (None, false);
+        loop {
+            match self.decide(world, command(instead_of, has_all_journals)).await.ok()?.advanced() {
+                Ok(_) => return self.gather_and_update(world, &request, command(instead_of, has_all_journals)).await,
+                Err(AdvanceError::DecidedBy(seller))
+                    if instead_of.is_none() && self.replica.shown().heir_of(seller) == Some(self.replica.me()?) =>
+                {
+                    world.reach("a waiting order was filled in place of its retired seller");
+                    instead_of = Some(seller);
+                }
+                Err(AdvanceError::SeveralSales) if !has_all_journals => {
+                    for peer in world.peers_of(self.replica.node) {
+                        self.replica.catch_up_with(world, peer).await.ok()?;
+                    }
+                    has_all_journals = true;
+                }
+                Err(_) => return None,
             }
-            Err(AdvanceError::SeveralSales) => None,
-            Err(_) => return None,
-        };
-        for peer in world.peers_of(self.replica.node) {
-            self.replica.catch_up_with(world, peer).await.ok()?;
         }
-        if instead_of.is_some() {
-            world.reach("a waiting order was filled in place of its retired seller");
-        }
-        self.gather_and_update(world, &request, command(instead_of, true)).await
     }
 
     async fn gather_and_update(
@@ -117,7 +119,7 @@ impl CatalogNode {
     ) -> Option<RecordedSale> {
         if let WaitingAction::Fill { item, .. } = request.action {
             let to = self.replica.me()?;
-            let holders = self.replica.disk.borrow().fold.books.get(&item)?.holders(Some(to));
+            let holders = self.replica.disk.borrow().fold.books.get(&item)?.holders(Some(to), &self.replica.shown());
             for holder in holders {
                 self.transfer(
                     world,

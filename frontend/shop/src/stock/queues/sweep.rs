@@ -14,10 +14,15 @@ use serve::clock;
 use session::Seen;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
 
 /// Time between two looks for free copies.
 const SWEEP_INTERVAL: Duration = Duration::from_secs(15);
+/// One in so many sweeps looks for unconfirmed lines without a sign of them. Their order replica may have been away.
+const SWEEPS_PER_FULL_SWEEP: u32 = 20;
+/// Time between two looks at whether a catalog is back. They send no request.
+const OUTAGE_POLL: Duration = Duration::from_secs(1);
 
 /// The first day of sale of each book, if that is still ahead.
 type Embargoes = BTreeMap<ItemId, Option<Date>>;
@@ -26,11 +31,30 @@ impl Queues {
     /// Runs as long as the frontend.
     pub(crate) async fn keep_serving(self: Arc<Self>, on_order: OnOrder) {
         let mut announced = Embargoes::new();
-        loop {
-            tokio::time::sleep(SWEEP_INTERVAL).await;
+        for is_full_sweep in (0..SWEEPS_PER_FULL_SWEEP).map(|round| round == 0).cycle() {
+            self.wait_for_sweep().await;
+            if self.may_have_unconfirmed_lines.swap(false, Ordering::SeqCst) || is_full_sweep {
+                let are_left = Box::pin(self.confirm_lines()).await.unwrap_or(true);
+                self.may_have_unconfirmed_lines.fetch_or(are_left, Ordering::SeqCst);
+            }
             if let Err(error) = self.sweep(&on_order, &mut announced).await {
                 tracing::debug!(%error, "can't allot copies to waiting orders; will retry");
             }
+        }
+    }
+
+    /// Waits for the usual time, or until an outage is over.
+    async fn wait_for_sweep(&self) {
+        let began = Instant::now();
+        let mut was_affected = self.catalogs.has_outage();
+        while began.elapsed() < SWEEP_INTERVAL {
+            tokio::time::sleep(OUTAGE_POLL).await;
+            let has_outage = self.catalogs.has_outage();
+            self.may_have_unconfirmed_lines.fetch_or(has_outage, Ordering::SeqCst);
+            if was_affected && !has_outage {
+                return;
+            }
+            was_affected = has_outage;
         }
     }
 
@@ -49,7 +73,11 @@ impl Queues {
             if can_fill(book.state()) || can_release {
                 let is_untouched = self.browse.book(item, &Seen::default()).await?.value.state() == book.state();
                 let allotments = Box::pin(self.allot_to_queue(item)).await?;
-                if let Some(Allotment { order, .. }) = allotments.first().filter(|_| is_untouched) {
+                // The copy of an unconfirmed line was in the shop all along.
+                let has_arrived = |first: &&Allotment| {
+                    is_untouched && !first.order.terms.as_ref().is_some_and(|terms| terms.is_unconfirmed(item))
+                };
+                if let Some(Allotment { order, .. }) = allotments.first().filter(has_arrived) {
                     record_arrival(on_order, book.state(), order).await;
                 }
             }

@@ -122,7 +122,7 @@ pub(super) async fn add_cards(
     let recipient = recipient.ok_or_else(|| needs_customer().at("gift_cards"))?;
     let mut cards = Vec::new();
     for code in codes {
-        let card = shop.gift_cards.find(code, visitor::address(request)).await?.offer()?;
+        let card = shop.gift_cards.find(code, visitor::address(request)).await?.offer(&recipient.awaited)?;
         if cards.iter().all(|other: &CardOffer| other.balance != card.balance) {
             cards.push(card);
         }
@@ -154,12 +154,18 @@ pub(super) async fn grant_code(
 /// Returns the lines that may wait, and have to.
 async fn awaited_lines(shop: &Shop, lines: &NewLines) -> Result<Vec<AwaitedLine>, Problem> {
     let books = shop.books.browse.known_books(lines.may_wait.clone()).await?;
+    if books.is_empty() {
+        return Ok(Vec::new());
+    }
+    let outage = shop.buying.checkout.outage(lines.basket.lines()).await;
     let awaited = lines.basket.lines().iter().filter_map(|line| {
         let book = books.get(&line.item)?.state();
-        shop.books
-            .sourcing
-            .awaited_line(book)
-            .filter(|_| shop.books.sourcing.copies_for_sale(book) < line.quantity.into())
+        let is_short = shop.books.sourcing.copies_for_sale(book) < line.quantity.into() || outage.is_short(line.item);
+        if is_short {
+            shop.books.sourcing.awaited_line(book)
+        } else {
+            outage.unconfirmed.iter().find(|awaited| awaited.item == line.item).copied()
+        }
     });
     Ok(awaited.collect())
 }

@@ -7,6 +7,7 @@ use crate::pages::gift_cards::explain;
 use domain::balance::BalanceId;
 use domain::draw::MAX_CARDS;
 use domain::gift_card::CardCode;
+use domain::waiting::AwaitedLine;
 use futures::future::join_all;
 use session::rate_limiter::Address;
 use settings::ChosenCards;
@@ -43,7 +44,14 @@ pub(super) struct AppliedCard {
 
 impl EnteredCards {
     /// Checks the cards that the page has shown as applied, and with `has_typed` also the one in the field.
-    pub(super) async fn check(shop: &Shop, texts: Texts, form: &CheckoutForm, from: Address, has_typed: bool) -> Self {
+    pub(super) async fn check(
+        shop: &Shop,
+        texts: Texts,
+        form: &CheckoutForm,
+        awaited: &[AwaitedLine],
+        from: Address,
+        has_typed: bool,
+    ) -> Self {
         let id = |text: &str| text.parse().ok().map(|code| shop.gift_cards.keys.card_id(&code));
         let is_removed = |text: &str| id(text).is_some_and(|id| id.to_string() == form.remove_card);
         let typed = Some(form.gift_card.trim()).filter(|typed| has_typed && !typed.is_empty() && !is_removed(typed));
@@ -55,7 +63,7 @@ impl EnteredCards {
         }
         let mut cards = Self::default();
         let mut offers = Vec::new();
-        let find = async |text: &&str| shop.gift_cards.find(text, from).await?.offer();
+        let find = async |text: &&str| shop.gift_cards.find(text, from).await?.offer(awaited);
         for (text, result) in entered.iter().zip(join_all(entered.iter().map(find)).await) {
             let refusal = match (result, text.parse::<CardCode>()) {
                 (Ok(offer), Ok(code)) if offers.len() < MAX_CARDS => {

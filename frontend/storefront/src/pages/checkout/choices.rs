@@ -85,15 +85,17 @@ pub(super) fn payment_choices(
     let delivers = !settings.delivery().all().is_empty();
     let offer = |method: Payment, with: Handover| {
         let is_possible = delivers || with == Handover::Collection;
-        let methods = settings.checkout_methods(with, waits.any());
+        let methods = settings.checkout_methods(with, waits.has_books_to_come());
         let choice = (is_possible && methods.contains(&method)).then(|| PaymentChoice {
             value: Some(payment_method::form_value(method)),
             label: payment_method::label(method, with, texts),
             hint: if waits.is_first_order_waiting()
                 && payment_method::is_in_advance(method)
-                && !settings.is_prepaid(method)
+                && (!settings.is_prepaid(method) || waits.has_unconfirmed_lines())
             {
-                texts.waiting().when_books_are_here().into()
+                let words = texts.waiting();
+                if waits.needs_only_confirmation() { words.when_confirmed() } else { words.when_books_are_here() }
+                    .into()
             } else {
                 payment_method::checkout_hint(method, with, settings, texts)
             },

@@ -104,7 +104,8 @@ impl CheckoutForm {
             customer.company.clear();
             customer.vat_number.clear();
         }
-        let mut form = Self { customer, waits: !form.awaited.is_empty(), ..form }.with_company_shown();
+        let waits = form.awaited_items().into_iter().any(|item| !super::waits::is_shown_as_unconfirmed(&form, item));
+        let mut form = Self { waits, customer, ..form }.with_company_shown();
         if !form.asks_gift.is_empty() && !form.is_gift() {
             form.customer.delivery_name.clear();
             form.gift_message.clear();

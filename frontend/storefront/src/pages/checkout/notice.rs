@@ -5,7 +5,7 @@ use super::form::{CheckoutForm, ShownTotal};
 use super::summary::Summary;
 use super::waits::Waits;
 use crate::pages::discount::CodeField;
-use crate::pages::line::CartWords;
+use crate::pages::line::{CartWords, LineWords};
 use actix_web::http::StatusCode;
 use domain::{Shortfall, VisitorLimit};
 use settings::{ShopSettings, payment_method};
@@ -109,7 +109,8 @@ impl Comparison<'_> {
         let errors = occasion.errors().iter().map(|error| Point::new(error.field, &error.text));
         let problems = [
             (texts.not_enough_copies_refused().format(count), short),
-            (self.texts.waiting().waits_now().into(), self.new_waits().collect()),
+            (self.texts.waiting().waits_now().into(), self.new_waits(|line| !line.is_unconfirmed()).collect()),
+            (self.texts.waiting().unconfirmed_now().into(), self.new_waits(LineWords::is_unconfirmed).collect()),
             (self.texts.waiting().date_changed().into(), self.new_dates().collect()),
             (texts.cart_changed().into(), lines.into_iter().collect()),
             (texts.price_changed().into(), self.new_price().into_iter().collect()),
@@ -143,14 +144,18 @@ impl Comparison<'_> {
         })
     }
 
-    fn new_waits(&self) -> impl Iterator<Item = Point> {
-        let unseen = self.cart.lines.iter().filter(|line| self.form.awaited.split(' ').all(|id| id != line.item));
-        unseen.filter_map(|line| {
+    fn new_waits(&self, is_meant: fn(&LineWords) -> bool) -> impl Iterator<Item = Point> {
+        let unseen = self.cart.lines.iter().filter(|line| !self.form_shows_wait(line));
+        unseen.filter(move |line| is_meant(line)).filter_map(|line| {
             Some(Point {
                 rest: format!(": {}", self.texts.wait_words(line.expectation?)),
                 ..Point::new("in-cart", &line.title)
             })
         })
+    }
+
+    fn form_shows_wait(&self, line: &LineWords) -> bool {
+        self.form.awaited.split(' ').any(|id| id == line.item)
     }
 
     fn new_dates(&self) -> impl Iterator<Item = Point> {

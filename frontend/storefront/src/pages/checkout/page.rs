@@ -184,14 +184,15 @@ impl CheckoutVisit<'_> {
         let lines = quote_lines(self.shop, &cart, &self.session.seen).await;
         let words = self.words(&cart, &occasion).await;
         let waits = Waits::new(self.shop, &cart, words.awaited_lines()).await?;
-        self.form.waits = waits.any();
+        self.form.waits = waits.has_books_to_come();
         let code = self.code(&cart, settings).await;
         let lines = code.as_ref().and_then(EnteredCode::lines).or(lines.as_deref());
         let contents = lines.map_or(Contents::OnlyBooks, Contents::from_lines);
         let free_from = code.as_ref().and_then(|code| code.free_delivery_from);
         let parcel = self.form.rate_choice(settings, contents).map(|choice| RateChoice { free_from, ..choice });
         let chosen_parcel = parcel.as_ref().filter(|_| self.form.is_delivery());
-        let cards = EnteredCards::check(self.shop, texts, &self.form, visitor::address(self.request), true).await;
+        let from = visitor::address(self.request);
+        let cards = EnteredCards::check(self.shop, texts, &self.form, &waits.awaited, from, true).await;
         let summary = Summary::new(settings, texts, currency, lines, &waits.later, chosen_parcel)
             .with_discount(code.as_ref().and_then(|code| code.row(texts, currency)))
             .with_cards(texts, currency, &cards.payment);
@@ -226,7 +227,7 @@ impl CheckoutVisit<'_> {
         let notice = comparison.notice(&occasion);
         let handover = form.handover(settings);
         let (payment, gets_mails) = (form.payment(settings), settings.sender().is_some());
-        let is_prepaid = settings.is_prepaid(payment);
+        let is_prepaid = settings.is_prepaid(payment) && !waits.has_unconfirmed_lines();
         let joined = self.request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
         let page = CheckoutPage {
             frame: self.frame(notice.as_ref()),
@@ -253,7 +254,7 @@ impl CheckoutVisit<'_> {
                 if is_prepaid {
                     prepaid_terms(texts, gets_mails)
                 } else {
-                    waiting_terms(settings, texts, payment, gets_mails)
+                    waiting_terms(settings, texts, payment, gets_mails, waits.needs_only_confirmation())
                 }
             }),
             code: code_field.or_else(|| settings.has_codes().then(CodeField::default)),

@@ -4,7 +4,7 @@ use super::cards::EnteredCards;
 use super::customer::{Details, DetailsError};
 use super::form::ShownTotal;
 use super::notice::Occasion;
-use super::waits::Waits;
+use super::waits::{Waits, is_shown_as_unconfirmed};
 use super::{CheckoutVisit, FOUND, GiftSource, Source};
 use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
@@ -17,7 +17,7 @@ use actix_web::http::StatusCode;
 use domain::account::Email;
 use domain::order::{Order, Receipt};
 use domain::sale::{Basket, Line, Refused};
-use domain::{Fulfilment, IdempotencyKey, OrderId, Problem, Quantity, Shortfall, VisitorLimit};
+use domain::{Fulfilment, IdempotencyKey, ItemId, OrderId, Problem, Quantity, Shortfall, VisitorLimit};
 use futures::future::join_all;
 use pricing::Contents;
 use settings::{Recipient, ShopSettings};
@@ -26,6 +26,7 @@ use shop::buying::cart::{CartError, CartPurchase, CheckoutError};
 use shop::buying::checkout::{KeyedPurchase, PurchaseError, order_totals};
 use shop::buying::gifts::{GiftError, Giver};
 use shop::orders::progress::cards::refusal_note;
+use std::collections::BTreeSet;
 use web::failure::{PageRefusal, RetrySafety, of_purchase};
 use web::form_error::Error;
 use web::payment_choice::online_obstacle;
@@ -45,6 +46,8 @@ enum Failure {
     OtherOrder(OrderId),
     /// The list has nothing to give.
     Gift(GiftSource, GiftRefusal),
+    /// A catalog that does not respond holds the copies of this book.
+    HeldElsewhere(ItemId, Problem),
     /// The same request may succeed later.
     Temporary(Problem),
 }
@@ -54,6 +57,9 @@ impl From<PurchaseError> for Failure {
         match error {
             PurchaseError::Refused(Refused::Short { lines }) => Self::Short(lines),
             PurchaseError::Refused(Refused::OtherBasket { order }) => Self::OtherOrder(order),
+            PurchaseError::Refused(Refused::HeldElsewhere { item, .. }) => {
+                Self::HeldElsewhere(item, of_purchase(&error))
+            }
             PurchaseError::OverLimit(limit) => Self::OverLimit(limit),
             error => Self::Temporary(of_purchase(&error)),
         }
@@ -120,8 +126,9 @@ impl CheckoutVisit<'_> {
             if !self.agree_on_waits(recipient, &key).await? {
                 return self.show(Occasion::Review).await;
             }
+            let from = visitor::address(self.request);
             recipient.cards =
-                EnteredCards::check(self.shop, texts, &self.form, visitor::address(self.request), false).await.payment;
+                EnteredCards::check(self.shop, texts, &self.form, &recipient.awaited, from, false).await.payment;
             let totals = self.order_totals(recipient, total).await?;
             has_cards_as_shown = recipient.cards.cents(totals.first().copied().unwrap_or(0)) == self.form.card_cents;
             let is_covered = self.form.card_cents > 0 && total == Some(self.form.card_cents);
@@ -203,9 +210,14 @@ impl CheckoutVisit<'_> {
             return Ok(true);
         }
         let shop = self.shop;
-        let books = shop.books.browse.known_books(items).await.map_err(|problem| self.retry_page(problem))?;
+        let (unconfirmed, to_come): (BTreeSet<_>, _) =
+            items.into_iter().partition(|item| is_shown_as_unconfirmed(&self.form, *item));
+        let books = shop.books.browse.known_books(to_come).await.map_err(|problem| self.retry_page(problem))?;
         recipient.awaited = books.values().filter_map(|book| shop.books.sourcing.awaited_line(book.state())).collect();
         let cart = self.source.load(shop, &self.session).await?;
+        // If the catalog is back by now, these lines are sold at once.
+        let outage = shop.buying.checkout.outage(&cart.offered_lines().unwrap_or_default()).await;
+        recipient.awaited.extend(outage.unconfirmed.into_iter().filter(|line| unconfirmed.contains(&line.item)));
         let waits =
             Waits::new(shop, &cart, recipient.awaited.clone()).await.map_err(|problem| self.retry_page(problem))?;
         recipient.later.clone_from(&waits.later);
@@ -311,8 +323,18 @@ impl CheckoutVisit<'_> {
                 let response = refusal.show(self.shop, self.request, gift.list, &self.session).await?;
                 Ok(self.with_session(response))
             }
-            Failure::Temporary(problem) => Err(self.retry_page(problem)),
+            // The outage has begun while the form was open. The page comes back, and offers to wait.
+            Failure::HeldElsewhere(item, _) if self.can_offer_to_wait(item).await? => self.show(Occasion::Review).await,
+            Failure::HeldElsewhere(_, problem) | Failure::Temporary(problem) => Err(self.retry_page(problem)),
         }
+    }
+
+    /// Whether the page would now say something new about the copies of this book.
+    async fn can_offer_to_wait(&self, item: ItemId) -> Result<bool, PageRefusal> {
+        let cart = self.source.load(self.shop, &self.session).await?;
+        let outage = self.shop.buying.checkout.outage(&cart.offered_lines().unwrap_or_default()).await;
+        let is_affected = !outage.unconfirmed.is_empty() || !outage.shortfalls.is_empty();
+        Ok(is_affected && !matches!(self.source, Source::Gift(_)) && !self.form.awaited_items().contains(&item))
     }
 
     /// Returns an error page that retries with the same key. Whatever happened, there is only one order.

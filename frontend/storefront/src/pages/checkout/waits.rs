@@ -10,6 +10,9 @@ use order_rules::long_waits::{CartLine, later_lines};
 use public_api::v1::Cart;
 use shop::Shop;
 
+/// The name of [`Expectation::Unconfirmed`] in the field `dates`.
+const UNCONFIRMED: &str = "unconfirmed";
+
 #[derive(Debug, Default)]
 pub(super) struct Waits {
     pub(super) awaited: Vec<AwaitedLine>,
@@ -22,18 +25,33 @@ impl Waits {
         let lines = cart.offered_lines().unwrap_or_default();
         awaited.retain(|awaited| lines.iter().any(|line| line.item == awaited.item));
         let books = shop.books.browse.known_books(awaited.iter().map(|line| line.item).collect()).await?;
+        let to_come = || awaited.iter().filter(|awaited| !awaited.expectation.is_unconfirmed());
+        // The first order can't take the copies on the shelf if a catalog that holds some does not respond.
+        let outage = shop.buying.checkout.outage(if to_come().next().is_some() { &lines } else { &[] }).await;
+        let within_reach = |item| books.get(&item).filter(|_| !outage.is_short(item));
         let cart_line = |line: Line| CartLine {
             line,
-            for_sale: books.get(&line.item).map_or(0, |book| shop.books.sourcing.copies_for_sale(book.state())),
+            for_sale: within_reach(line.item).map_or(0, |book| shop.books.sourcing.copies_for_sale(book.state())),
             is_limited: books.get(&line.item).is_some_and(|book| book.state().stock_only.value),
-            expectation: awaited.iter().find(|awaited| awaited.item == line.item).map(|awaited| awaited.expectation),
+            expectation: to_come().find(|awaited| awaited.item == line.item).map(|awaited| awaited.expectation),
         };
         let later = later_lines(&lines.into_iter().map(cart_line).collect::<Vec<_>>(), shop.settings.current().today());
         Ok(Self { awaited, later })
     }
 
-    pub(super) const fn any(&self) -> bool {
-        !self.awaited.is_empty()
+    /// Whether a book has yet to come. An unconfirmed one is in the shop.
+    pub(super) fn has_books_to_come(&self) -> bool {
+        self.awaited.iter().any(|line| !line.expectation.is_unconfirmed())
+    }
+
+    pub(super) fn has_unconfirmed_lines(&self) -> bool {
+        self.awaited.iter().any(|line| line.expectation.is_unconfirmed())
+    }
+
+    /// Whether the first order, or the only one, waits for nothing but a confirmation.
+    pub(super) fn needs_only_confirmation(&self) -> bool {
+        let is_later = |awaited: &AwaitedLine| self.later.iter().any(|line| line.item == awaited.item);
+        self.awaited.iter().all(|awaited| awaited.expectation.is_unconfirmed() || is_later(awaited))
     }
 
     /// Whether the first order, or the only one, waits for a book.
@@ -74,6 +92,11 @@ pub(in crate::pages) async fn makes_two_orders(shop: &Shop, cart: &Cart, awaited
     Waits::new(shop, cart, awaited).await.is_ok_and(|waits| !waits.later.is_empty())
 }
 
+/// Whether the form has said that the copies of this book can't be confirmed.
+pub(super) fn is_shown_as_unconfirmed(form: &CheckoutForm, item: ItemId) -> bool {
+    shown_date(form, item) == Some(UNCONFIRMED)
+}
+
 fn shown_date(form: &CheckoutForm, item: ItemId) -> Option<&str> {
     let mut dates = form.dates.split(' ').take(Basket::MAX_LINES).filter_map(|entry| entry.split_once(':'));
     dates.find(|(id, _)| id.parse().ok() == Some(item)).map(|(_, date)| date)
@@ -87,5 +110,6 @@ fn date_name(expectation: Expectation) -> String {
         Expectation::Month(day) => format!("in-{}", day.last_of_month()),
         Expectation::OnSale(day) => format!("from-{day}"),
         Expectation::NoDate => "none".into(),
+        Expectation::Unconfirmed => UNCONFIRMED.into(),
     }
 }

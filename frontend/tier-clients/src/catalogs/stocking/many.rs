@@ -5,6 +5,7 @@ use cluster::Member;
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName, Problem};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serve::stand_in::Target;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use wire::count::{BookCount, CountOutcome, CountRequest, LastCountsQuery, MAX_BOOKS, ShelfStock};
@@ -95,10 +96,12 @@ impl Catalogs {
                 if failure.is_none() {
                     let books = items.iter().map(|item| (*item, counts[item])).collect();
                     let request = CountRequest { key: key.clone(), books, force: false, cause: cause.clone() };
-                    let response: Result<BTreeMap<ItemId, CountOutcome>, _> =
-                        self.replicas.caller().post(&home, paths::COUNT_SHELF, &request, COUNT_TIMEOUT).await;
-                    match response {
-                        Ok(part) => outcomes.extend(part),
+                    let post = async |to: Target| -> Result<BTreeMap<ItemId, CountOutcome>, _> {
+                        let path = to.path(paths::COUNT_SHELF);
+                        self.replicas.caller().post(&to.member, &path, &request, COUNT_TIMEOUT).await
+                    };
+                    match self.router().call(&home, post).await {
+                        Ok((_, part)) => outcomes.extend(part),
                         Err(error) => failure = Some(CountOutcome::Failed(Box::new(to_problem(&home, error)))),
                     }
                 }

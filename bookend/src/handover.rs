@@ -1,0 +1,57 @@
+//! The launcher's part in the handovers of catalogs: it prevents them when the shop closes, and reports who stands in.
+
+use crate::out::say;
+use crate::shop::Shop;
+use cluster::{Member, ReplicaName, Roster, Tier};
+use domain::handover::HandoverStatus;
+use futures::future::join_all;
+use serve::health::Ready;
+use std::time::Duration;
+use wire::paths;
+
+/// Timeout of the announcement. A catalog that misses it asks the others to stand in, and they decline.
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(500);
+
+impl Shop {
+    /// Tells the catalogs not to hand over, if all of them are about to stop. Each can then open again without the others.
+    pub(crate) async fn announce_closing(&self, is_stopping: impl Fn(&Member) -> bool) {
+        let Ok(roster) = self.roster() else { return };
+        let catalogs = peer_catalogs(&roster);
+        let Some(caller) = catalogs.first().and_then(|catalog| self.caller(&roster, catalog)) else { return };
+        if catalogs.iter().all(|catalog| is_stopping(catalog)) {
+            join_all(catalogs.iter().map(|to| caller.post::<_, ()>(to, paths::CLOSING, &(), REQUEST_TIMEOUT))).await;
+        }
+    }
+
+    /// Returns the states of the catalogs that are ready and could stand in for each other.
+    pub(crate) async fn ready_catalogs(&self, roster: &Roster) -> Vec<Ready> {
+        let states = join_all(peer_catalogs(roster).into_iter().map(|catalog| self.state(catalog))).await;
+        states.into_iter().flatten().filter(|state| state.ready).collect()
+    }
+
+    /// Says what has become of the work of a catalog that was just stopped, if the shop is still open.
+    pub(crate) async fn describe_handover(&self, stopped: &ReplicaName) {
+        let Some(roster) = self.roster().ok().filter(|roster| roster.member(stopped.as_str()).is_some()) else {
+            return;
+        };
+        let ready = self.ready_catalogs(&roster).await;
+        match stand_in(&ready, stopped) {
+            Some(stand_in) => say(format_args!("{stand_in} stands in for {stopped}, so everything stays on sale.")),
+            None if ready.is_empty() => {}
+            None => {
+                say(format_args!("No catalog stands in for {stopped}: its copies and orders wait until it is back."));
+            }
+        }
+    }
+}
+
+/// Returns the one among the `ready` catalogs that stands in for `name`.
+pub(crate) fn stand_in<'a>(ready: &'a [Ready], name: &ReplicaName) -> Option<&'a str> {
+    let stands_in = |state: &&Ready| HandoverStatus::from_json(&state.detail).covers(name.as_str());
+    ready.iter().find(stands_in).map(|state| state.replica.as_str())
+}
+
+/// The catalogs that have peers. Those that share a PostgreSQL have none, because each of them can do everything.
+fn peer_catalogs(roster: &Roster) -> Vec<&Member> {
+    roster.in_tier(Tier::Catalog).filter(|catalog| !roster.peers_of(&catalog.name).is_empty()).collect()
+}

@@ -1,0 +1,11 @@
+-- Records which journal has retired each actor (`journal::Held::heirs`). Most shops have retired none, and skip the search.
+--
+-- This step also keeps earlier versions from opening the file. They can't read the handovers that its journals may get from now on.
+insert into fact (name, value)
+select 'heirs', json_group_object(retired_actor, json(heirs))
+from (
+    select json_extract(body, '$.actor') as retired_actor, json_group_array(distinct actor) as heirs
+    from journal
+    where exists (select 1 from retired) and body like '{"op":"retire",%'
+    group by retired_actor
+);

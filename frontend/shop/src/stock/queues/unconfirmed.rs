@@ -1,0 +1,122 @@
+//! Orders for copies that a crashed or cut-off catalog holds.
+//!
+//! No other catalog may sell those copies. So their line waits, like one for a book that has yet to come, and the queue fills it
+//! when that catalog is back or has been retired. If the copy was sold meanwhile, the line is cancelled and the customer is told.
+
+use super::Queues;
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::sale::Line;
+use domain::waiting::{AwaitedLine, Expectation, WaitingAction};
+use domain::{ItemId, OperatorName, Problem, Shortfall};
+use order_rules::delays::reduction;
+use std::collections::{BTreeMap, BTreeSet};
+use wire::item::ReachableStock;
+
+/// What an outage means for the lines of a basket. It is empty while all copies are within reach.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Outage {
+    /// The lines that have to wait for a catalog.
+    pub unconfirmed: Vec<AwaitedLine>,
+    /// The lines that exceed the last known stock, less the copies that earlier orders wait for.
+    pub shortfalls: Vec<Shortfall>,
+}
+
+impl Outage {
+    fn new(lines: &[Line], stock: &BTreeMap<ItemId, ReachableStock>, awaited: &BTreeMap<ItemId, u64>) -> Self {
+        let mut outage = Self::default();
+        for &Line { item, quantity } in lines {
+            let Some(stock) = stock.get(&item).filter(|stock| stock.reachable < stock.total) else { continue };
+            let free = |copies: u64| copies.saturating_sub(awaited.get(&item).copied().unwrap_or(0));
+            if free(stock.total) < quantity.into() {
+                let left = Some(free(stock.total));
+                outage.shortfalls.push(Shortfall { item, requested: quantity, left, on_sale: None });
+            } else if free(stock.reachable) < quantity.into() {
+                outage.unconfirmed.push(AwaitedLine { item, expectation: Expectation::Unconfirmed });
+            }
+        }
+        outage
+    }
+
+    pub fn is_short(&self, item: ItemId) -> bool {
+        self.shortfalls.iter().any(|line| line.item == item)
+    }
+
+    pub fn is_unconfirmed(&self, item: ItemId) -> bool {
+        self.unconfirmed.iter().any(|line| line.item == item)
+    }
+}
+
+impl Queues {
+    /// Returns what an outage means for these lines, at the catalog that can sell most of them.
+    pub(crate) async fn outage(&self, lines: &[Line]) -> Outage {
+        if lines.is_empty() || !self.catalogs.has_outage() {
+            return Outage::default();
+        }
+        let items: Vec<ItemId> = lines.iter().map(|line| line.item).collect();
+        let (stocks, demand) = futures::join!(self.catalogs.reachable_stock(&items), self.orders.demand());
+        // Without the demand, the catalog still refuses a line that exceeds the stock.
+        let awaited = demand.map(|demand| demand.value.missing).unwrap_or_default();
+        let outages = stocks.iter().map(|stock| Outage::new(lines, stock, &awaited));
+        outages.min_by_key(|outage| outage.unconfirmed.len() + outage.shortfalls.len()).unwrap_or_default()
+    }
+
+    pub(crate) async fn count_unconfirmed_orders(&self) -> Result<usize, Problem> {
+        Ok(if self.catalogs.has_outage() { self.unconfirmed_orders().await?.len() } else { 0 })
+    }
+
+    /// Returns the orders that wait for a catalog.
+    async fn unconfirmed_orders(&self) -> Result<Vec<Order>, Problem> {
+        let queue = self.reader.queue(None).await?.into_iter().map(|listed| listed.order);
+        Ok(queue.filter(|order| order.unconfirmed_items().next().is_some()).collect())
+    }
+
+    /// Fills the unconfirmed lines, and gives up those whose copies are gone. Returns whether there were any.
+    pub(super) async fn confirm_lines(&self) -> Result<bool, Problem> {
+        let orders = self.unconfirmed_orders().await?;
+        for item in orders.iter().flat_map(Order::unconfirmed_items).collect::<BTreeSet<_>>() {
+            Box::pin(self.allot_to_queue(item)).await?;
+            // Unknown is not "sold": every catalog that answers has to agree, and one has to answer.
+            let stocks = self.catalogs.reachable_stock(&[item]).await;
+            if stocks.is_empty() || stocks.iter().any(|stock| stock.get(&item).is_none_or(|stock| stock.total > 0)) {
+                continue;
+            }
+            for order in orders.iter().filter(|order| order.unconfirmed_items().any(|other| other == item)) {
+                if let Err(error) = Box::pin(self.give_up_unless_filled(order, item)).await {
+                    tracing::warn!(number = %order.number, %error, "an unconfirmed order can't be updated now; will retry");
+                }
+            }
+        }
+        Ok(!orders.is_empty())
+    }
+
+    /// Asks the order's own catalog first: the last copy may have gone to this very order a moment ago.
+    async fn give_up_unless_filled(&self, order: &Order, item: ItemId) -> Result<(), Problem> {
+        let by = OperatorName::default();
+        let order = self.orders.update_waiting_order(order.number, WaitingAction::Refresh, &by).await?;
+        let is_missing = order.unconfirmed_items().any(|other| other == item);
+        if let Some(line) = reduction(&order, item, order.held_units(item)).filter(|_| is_missing) {
+            // The outbox cancels the copies, and tells the customer.
+            self.orders.add_event(&order, EventKind::Unobtainable(line), by).await?;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_waits_only_for_copies_that_no_earlier_order_waits_for() {
+        let item = ItemId(1);
+        let outage = |copies: u64, awaited| {
+            let line = Line { item, quantity: copies.try_into().expect("a quantity") };
+            let stock = [(item, ReachableStock { total: 3, reachable: 1 })].into();
+            let outage = Outage::new(&[line], &stock, &[(item, awaited)].into());
+            (outage.is_unconfirmed(item), outage.shortfalls.first().and_then(|line| line.left))
+        };
+        assert_eq!([1, 3, 4].map(|copies| outage(copies, 0)), [(false, None), (true, None), (false, Some(3))]);
+        assert_eq!([1, 2].map(|copies| outage(copies, 2)), [(true, None), (false, Some(1))]);
+    }
+}
