@@ -58,6 +58,8 @@ pub(crate) struct State {
     pub(crate) heads: BTreeMap<String, u64>,
     /// The state of a catalog's search index: `5000 titles` when it answers searches.
     pub(crate) search: Option<String>,
+    /// Whether it does the work of a stopped catalog.
+    pub(crate) stands_in: bool,
 }
 
 impl Shop {
@@ -258,6 +260,7 @@ impl Shop {
             up_for: Duration::from_millis(body.get("uptime_ms")?.as_u64()?),
             heads: serde_json::from_value(detail.get("heads")?.clone()).ok()?,
             search: detail.get("search").and_then(Value::as_str).map(str::to_owned),
+            stands_in: detail.get("stands_in_for").is_some(),
         })
     }
 

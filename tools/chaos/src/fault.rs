@@ -282,6 +282,8 @@ pub enum Fault {
     },
     /// `kill -9`; the supervisor restarts the replica.
     Kill(Replica),
+    /// SIGTERM, and a start at the end. A catalog hands over.
+    Stop(Replica),
     /// SIGSTOP, then SIGCONT at the end.
     Pause(Replica),
     /// An older state of the data is restored, while the witness is kept.
@@ -308,6 +310,7 @@ impl Fault {
         match self {
             Self::Links { .. } | Self::Provider(_) => None,
             Self::Kill(replica)
+            | Self::Stop(replica)
             | Self::Pause(replica)
             | Self::OldData { replica, .. }
             | Self::Twice(replica)
@@ -334,6 +337,7 @@ impl fmt::Display for Fault {
                 }
             }
             Self::Kill(replica) => write!(to, "{replica} killed"),
+            Self::Stop(replica) => write!(to, "{replica} stopped"),
             Self::Pause(replica) => write!(to, "{replica} paused"),
             Self::OldData { replica, age_ms } => {
                 write!(to, "{replica}: data from {} s before restored", age_ms.div_ceil(1000))

@@ -98,6 +98,13 @@ pub(crate) async fn does(
             shop.replica(*replica).signal("KILL").await;
             Ok(Outcome::Done)
         }
+        Fault::Stop(replica) => {
+            shop.replica(*replica).hold_after("TERM").await;
+            lasts.await;
+            shop.replica(*replica).release(Vec::new());
+            wait_until_ready(shop, *replica).await;
+            Ok(Outcome::Done)
+        }
         Fault::Pause(replica) => {
             shop.replica(*replica).signal("STOP").await;
             lasts.await;
@@ -222,14 +229,20 @@ async fn restart_frozen(shop: &Shop, replica: Replica) -> Result<(), ChaosError>
     let removed = if is_catalog { std::fs::remove_dir_all(shop.data_of(replica)) } else { Ok(()) };
     shop.replica(replica).release(Vec::new());
     removed.during(format!("removing the data of {replica}"))?;
+    if is_catalog {
+        wait_until_ready(shop, replica).await;
+    }
+    Ok(())
+}
+
+async fn wait_until_ready(shop: &Shop, replica: Replica) {
     let began = Instant::now();
-    while is_catalog && began.elapsed() < RESYNC_TIMEOUT {
+    while began.elapsed() < RESYNC_TIMEOUT {
         if shop.report(replica, REQUEST_TIMEOUT).await.is_some_and(|report| report.ready) {
             break;
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }
-    Ok(())
 }
 
 /// Which of two processes that write as the same actor was frozen.

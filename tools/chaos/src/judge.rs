@@ -12,6 +12,7 @@ mod lists;
 pub(crate) mod machine;
 mod orders;
 mod payments;
+mod planned_stops;
 mod service;
 mod sessions;
 mod stock;
@@ -105,6 +106,7 @@ pub fn judge(case: &Case) -> Verdict {
     sessions::judge(case, &mut verdict);
     agreement::judge(case, &mut verdict);
     availability::judge(case, &mut verdict);
+    planned_stops::judge(case, &mut verdict);
     incarnations::judge(case, &mut verdict);
     lists::judge(case, &mut verdict);
     service::judge(case, &mut verdict);

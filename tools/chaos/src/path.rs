@@ -63,7 +63,7 @@ impl Picture {
             Fault::Kill(replica) => self.mark_down(*replica, from, from + KILL_BACK_MS),
             Fault::Pause(replica) => self.mark_down(*replica, from, to + PAUSE_BACK_MS),
             Fault::Twice(_) | Fault::Provider(_) => {}
-            Fault::FullDisk(replica) => self.mark_down(*replica, from, to + KILL_BACK_MS),
+            Fault::Stop(replica) | Fault::FullDisk(replica) => self.mark_down(*replica, from, to + KILL_BACK_MS),
             // It is restarted with the wrong clock, and again with the right one.
             Fault::Clock(replica) => {
                 self.mark_down(*replica, from, from + KILL_BACK_MS);

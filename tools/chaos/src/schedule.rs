@@ -5,6 +5,7 @@
 
 mod carts;
 mod provider;
+pub(crate) mod stops;
 
 use crate::fault::{Caller, Fault, Link, LinkFault, Replica, TimedFault};
 use crate::path::{KILL_BACK_MS, OLD_DATA_BACK_MS, longest_without, seconds_with_a_path};
@@ -42,6 +43,7 @@ enum Card {
     /// A fault of all links that leave a machine, with a frontend, a catalog, an order and a cart replica.
     Machine(Kind),
     Kill,
+    Stop,
     Pause,
     OldData,
     Twice,
@@ -62,7 +64,7 @@ enum Kind {
     HalfOpen,
 }
 
-const DECK: [Card; 20] = [
+const DECK: [Card; 21] = [
     Card::OneLink(Kind::Cut),
     Card::OneLink(Kind::Blackhole),
     Card::OneLink(Kind::AnswersHeld),
@@ -77,6 +79,7 @@ const DECK: [Card; 20] = [
     Card::Machine(Kind::Blackhole),
     Card::Kill,
     Card::Kill,
+    Card::Stop,
     Card::Pause,
     Card::OldData,
     Card::Twice,
@@ -89,6 +92,7 @@ const DECK: [Card; 20] = [
 pub fn plan(seed: u64, length_ms: u64) -> Vec<TimedFault> {
     let mut spells = sales(seed, length_ms);
     spells.extend(carts::plan(seed, length_ms, &spells));
+    spells.extend(stops::plan(seed, length_ms));
     spells.extend(provider::plan(seed, length_ms));
     spells.sort_by_key(|spell| spell.from_ms);
     spells
@@ -167,6 +171,8 @@ impl Planner {
                     hand.remove(card);
                     self.spells.push(spell);
                 }
+                // The cards are kept for the time after the planned stop.
+                None if stops::is_disturbed(at..at + QUIET_MS, self.length_ms) => {}
                 // No card fits now, so a new deck is shuffled.
                 None => hand.clear(),
             }
@@ -185,7 +191,8 @@ impl Planner {
         {
             return false;
         }
-        !near(&self.spells, spell.from_ms).iter().any(|other| meets(spell, other))
+        !stops::is_disturbed(before(spell)..after(spell), self.length_ms)
+            && !near(&self.spells, spell.from_ms).iter().any(|other| meets(spell, other))
     }
 
     /// Whether buyers soon have a path again. Checks only the time around the fault, so that planning takes time linear in
@@ -226,6 +233,7 @@ impl Planner {
                 (self.links(around, kind), self.random.random_range(2_000..5_000))
             }
             Card::Kill => (Fault::Kill(anyone), 0),
+            Card::Stop => (Fault::Stop(keeper), self.random.random_range(1_000..5_000)),
             Card::Pause => (Fault::Pause(anyone), self.random.random_range(700..5_000)),
             Card::OldData => (Fault::OldData { replica: keeper, age_ms: self.random.random_range(1_500..8_000) }, 0),
             Card::Twice => (Fault::Twice(keeper), 0),
@@ -290,6 +298,9 @@ fn meets(spell: &TimedFault, other: &TimedFault) -> bool {
     if both_lose && spell.from_ms < other.from_ms + MIN_LOSS_INTERVAL_MS {
         return true;
     }
+    if stops::could_lose_stand_in(spell, other) || stops::could_lose_stand_in(other, spell) {
+        return true;
+    }
     if could_hide_copy(spell, other) || could_hide_copy(other, spell) {
         return true;
     }
@@ -336,7 +347,9 @@ fn before(spell: &TimedFault) -> u64 {
 fn after(spell: &TimedFault) -> u64 {
     match spell.fault {
         Fault::Links { .. } | Fault::Twice(_) | Fault::Pause(_) | Fault::Provider(_) => spell.to_ms,
-        Fault::Kill(_) | Fault::Copied(_) | Fault::FullDisk(_) | Fault::Clock(_) => spell.to_ms + KILL_BACK_MS,
+        Fault::Kill(_) | Fault::Stop(_) | Fault::Copied(_) | Fault::FullDisk(_) | Fault::Clock(_) => {
+            spell.to_ms + KILL_BACK_MS
+        }
         Fault::OldData { .. } => spell.to_ms + OLD_DATA_BACK_MS,
     }
 }

@@ -33,13 +33,15 @@ pub(crate) const SUPPLIER: &str = "Wholesale";
 /// The price of every title that customers buy.
 pub(crate) const PRICE_CENTS: u64 = 1_250;
 /// Titles with a few units at a time.
-const TAIL: RangeInclusive<u32> = 101..=300;
+const TAIL: RangeInclusive<u32> = 101..=400;
 const TAIL_UNITS: u64 = 3;
+/// Those among them that have a single copy, which only one catalog can hold.
+const SINGLE_COPIES: RangeInclusive<u32> = 201..=400;
 
 /// Returns the opening stock for a number of customers.
 pub(crate) fn stock(customers: u32) -> BTreeMap<u32, u64> {
     let hot = SCARCE.map(|item| (item, SCARCE_UNITS));
-    let tail = TAIL.map(|item| (item, TAIL_UNITS));
+    let tail = TAIL.map(|item| (item, delivery(item)));
     let own = (0..customers).flat_map(own).chain(PAID_ONLINE).chain([WITH_CARDS]).map(|item| (item, OWN_UNITS));
     hot.chain(tail).chain(AWAITED.map(|item| (item, 0))).chain(own).chain([(OF_COPIES, OWN_UNITS)]).collect()
 }
@@ -66,7 +68,13 @@ pub(crate) fn is_delivered(item: u32) -> bool {
 
 /// Returns the units in one delivery of a title.
 pub(crate) fn delivery(item: u32) -> u64 {
-    if SCARCE.contains(&item) { SCARCE_UNITS } else { TAIL_UNITS }
+    if SCARCE.contains(&item) {
+        SCARCE_UNITS
+    } else if SINGLE_COPIES.contains(&item) {
+        1
+    } else {
+        TAIL_UNITS
+    }
 }
 
 /// Whether this customer buys only its own titles and stays with one frontend. Such a customer can buy as long as any

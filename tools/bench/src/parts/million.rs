@@ -1,4 +1,4 @@
-//! A shop with a million titles: their import, searches, and the restart of a catalog.
+//! A shop with a million titles: their import, searches, and the planned stop and the start of a catalog.
 //!
 //! There are two references for searches: the engine with its own queries, and the index alone. Both use a copy of a
 //! catalog's files and get the same queries in this process, from as many clients, with one search per core at a time.
@@ -44,13 +44,13 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let all = all_titles(setting);
     let memory_after_import = shop.memory(REPLICA)?;
     // The files are complete only after the process has ended.
-    shop.stop(REPLICA).await?;
+    let mut stops = vec![measure_stop(&shop).await?];
     let copy = directory.path().join("index");
     copy_files(&shop.data().join(REPLICA).join("search"), &copy)?;
     let (mut ready, mut searching) = (Vec::new(), Vec::new());
     for round in setting.rounds() {
         if round > 1 {
-            shop.stop(REPLICA).await?;
+            stops.push(measure_stop(&shop).await?);
         }
         let (up, started) = tokio::join!(shop.up(), measure_start(&shop, &all));
         up?;
@@ -63,6 +63,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     shop.close();
     let mut figures = vec![
         Figure::alone("import of new titles", Unit::PerSecond, vec![imported]),
+        Figure::alone("a catalog hands over and stops", Unit::Seconds, stops),
         Figure::alone("a catalog starts, until it is ready", Unit::Seconds, ready),
         Figure::alone("a catalog starts, until it searches", Unit::Seconds, searching),
         Figure::alone("memory of a catalog, after the import", Unit::Mebibytes, vec![memory_after_import]),
@@ -223,7 +224,17 @@ async fn wait_for_merge(directory: &Path) -> Result<(), BenchError> {
     Err(BenchError::new(format!("the index in {} did not finish merging its segments", directory.display())))
 }
 
-/// Returns the seconds from the start of the replica until it is ready, and until it answers searches.
+/// Returns the seconds from SIGTERM until the replica has handed over and ended.
+async fn measure_stop(shop: &Shop) -> Result<f64, BenchError> {
+    let began = Instant::now();
+    shop.stop(REPLICA).await?;
+    let seconds = began.elapsed().as_secs_f64();
+    let stands_in = shop.state(OTHER).await.is_some_and(|state| state.stands_in);
+    stands_in.then_some(seconds).ok_or_else(|| BenchError::new(format!("{OTHER} does not stand in for {REPLICA}")))
+}
+
+/// Returns the seconds from the start of the replica until it is ready, which includes taking its work back, and until it answers
+/// searches.
 async fn measure_start(shop: &Shop, all: &str) -> Result<(f64, f64), BenchError> {
     let (began, mut ready) = (Instant::now(), None);
     while began.elapsed() < INDEX_TIMEOUT {

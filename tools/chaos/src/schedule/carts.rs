@@ -136,8 +136,9 @@ mod tests {
         for seed in 0..3 {
             let (all, sales) = (plan(seed, MINUTES), sales(seed, MINUTES));
             assert!(sales.iter().all(|spell| all.contains(spell)), "seed {seed}");
-            let is_of_carts =
-                |spell: &&TimedFault| !sales.contains(spell) && !matches!(spell.fault, Fault::Provider(_));
+            let is_of_carts = |spell: &&TimedFault| {
+                !sales.contains(spell) && !matches!(spell.fault, Fault::Provider(_) | Fault::Stop(_))
+            };
             let of_carts: Vec<_> = all.iter().filter(is_of_carts).collect();
             assert!((30..80).contains(&of_carts.len()), "seed {seed}: {} faults", of_carts.len());
             assert!(of_carts.iter().any(|spell| matches!(spell.fault, Fault::OldData { .. })), "seed {seed}");

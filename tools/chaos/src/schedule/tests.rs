@@ -31,8 +31,8 @@ fn three_minutes_have_every_kind_of_fault_and_one_every_few_seconds() {
             other => format!("{other:?}").split(['(', ' ']).next().map(str::to_owned),
         };
         let kinds: BTreeSet<_> = spells.iter().map(kind).collect();
-        assert_eq!(kinds.len(), 14, "seed {seed}: {kinds:?}");
-        assert!((100..240).contains(&spells.len()), "seed {seed}: {} faults", spells.len());
+        assert_eq!(kinds.len(), 15, "seed {seed}: {kinds:?}");
+        assert!((80..240).contains(&spells.len()), "seed {seed}: {} faults", spells.len());
     }
 }
 

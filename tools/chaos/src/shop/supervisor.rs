@@ -111,9 +111,14 @@ impl Supervised {
 
     /// Kills the process and prevents its restart until [`Self::release`].
     pub(crate) async fn hold(&self) {
-        self.desired.send_modify(|desired| desired.held = true);
         // SIGKILL also ends a paused process.
-        self.signal("KILL").await;
+        self.hold_after("KILL").await;
+    }
+
+    /// Like [`Self::hold`], with another signal.
+    pub(crate) async fn hold_after(&self, signal: &str) {
+        self.desired.send_modify(|desired| desired.held = true);
+        self.signal(signal).await;
         let mut seen = self.seen.clone();
         // Waiting can't fail: the supervisor exists as long as `self`.
         drop(seen.wait_for(|seen| seen.pid.is_none()).await);

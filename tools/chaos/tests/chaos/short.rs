@@ -8,9 +8,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 use tests::programs;
 
-const LENGTH: Duration = Duration::from_secs(36);
+const LENGTH: Duration = Duration::from_secs(42);
 /// Few plans of this length have every kind of fault.
-const SEED_WITH_ALL_FAULTS: u64 = 28;
+const SEED_WITH_ALL_FAULTS: u64 = 9;
 
 async fn run_and_check(seed: u64) {
     let seed = std::env::var("CHAOS_SEED").ok().and_then(|seed| seed.parse().ok()).unwrap_or(seed);
@@ -47,7 +47,7 @@ fn count_kinds(seed: u64) -> usize {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_shop_keeps_its_promises_under_every_kind_of_fault() {
-    assert_eq!(count_kinds(SEED_WITH_ALL_FAULTS), 14, "choose another seed");
+    assert_eq!(count_kinds(SEED_WITH_ALL_FAULTS), 15, "choose another seed");
     run_and_check(SEED_WITH_ALL_FAULTS).await;
 }
 
