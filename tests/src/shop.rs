@@ -170,7 +170,7 @@ impl Cluster {
         self.with(name, |process| process.signal(Signal::KILL));
     }
 
-    /// Stops a replica with SIGTERM and waits until it has finished its accepted requests.
+    /// Stops a replica with SIGTERM and waits until it has finished its accepted requests. A catalog hands over, if it can.
     pub async fn stop(&self, name: &str) {
         let mut process = self.take(name);
         process.signal(Signal::TERM);
@@ -244,8 +244,11 @@ impl Cluster {
         self.wait_for_agreement(READY_WITHIN).await;
     }
 
-    /// Stops all replicas, each tier before the tiers that it calls.
+    /// Stops all replicas, each tier before the tiers that it calls. Like the launcher, it tells the catalogs not to hand over.
     pub async fn closes(&self) {
+        for name in self.running(Tier::Catalog) {
+            Answer::to(self.operator().as_replica(Method::POST, &name, wire::paths::CLOSING)).await;
+        }
         for tier in Tier::START_ORDER.into_iter().rev() {
             for name in self.running(tier) {
                 self.stop(&name).await;

@@ -63,6 +63,7 @@ mod lists;
 mod live;
 mod offline;
 mod online_payment;
+mod outage;
 mod pages;
 mod phone;
 mod refusals;

@@ -9,6 +9,7 @@ mod copies;
 mod currency;
 #[cfg(target_os = "linux")]
 mod disk;
+mod handover;
 mod imports;
 mod installation;
 mod join;

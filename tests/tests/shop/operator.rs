@@ -120,6 +120,22 @@ async fn up_and_down_are_idempotent_and_keep_the_data() {
 }
 
 #[tokio::test]
+async fn up_and_down_take_several_names_and_status_names_the_stand_in() {
+    let site = Site::new();
+    site.runs(&["up", "catalogB"], &[]).ended_with(2).says(1, "has not been opened yet");
+    site.runs(&["up"], &[]).ended_with(0);
+    site.runs(&["down", "catalogB", "orderB"], &[]).ended_with(0).says(1, "catalogA stands in for catalogB");
+    site.runs(&["status"], &[]).ended_with(1).says(1, "stopped, and catalogA stands in").says(3, " ready");
+    site.runs(&["up", "catalogB", "catalogQ"], &[]).ended_with(2).says(1, "has no catalogQ");
+    site.runs(&["up", "catalogB"], &[]).ended_with(0).says(1, "started (pid");
+    site.runs(&["status"], &[]).ended_with(1).says(0, "stands in").says(4, " ready");
+
+    site.runs(&["down", "catalogA", "catalogB"], &[]).ended_with(0).says(0, "stands in");
+    site.runs(&["up", "orderB", "catalogA"], &[]).ended_with(0).says(2, "started (pid");
+    site.get("frontend", "/buy?id=1").await.has_status(200);
+}
+
+#[tokio::test]
 async fn a_killed_replica_is_started_again_by_itself_within_a_second() {
     let site = Site::new();
     site.runs(&["up"], &[]).ended_with(0);
