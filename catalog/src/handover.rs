@@ -35,8 +35,6 @@ use wire::paths;
 const SIGNAL_SPREAD: Duration = Duration::from_millis(150);
 /// Timeout of a request to a peer, which has to catch up first.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
-/// How long a catalog still answers after its handover, so that the probes of all callers notice it before connections break.
-const DRAIN_TIME: Duration = Duration::from_millis(350);
 /// How long the announcement holds that the shop closes. The launcher may fail before it has stopped this catalog.
 const CLOSING_TIME: Duration = Duration::from_mins(1);
 
@@ -85,9 +83,8 @@ impl Handovers {
                 tracing::warn!(%error, "can't hand over: this catalog's copies and orders wait until it is back");
             }
         }
-        self.readiness.hold_for_stop();
         // Asked again, the peers read the handover at once.
-        tokio::join!(self.ask_peers(), sleep(DRAIN_TIME));
+        tokio::join!(self.ask_peers(), self.readiness.drain());
     }
 
     async fn find_stand_in(&self) -> Option<(&Member, ActorId)> {

@@ -49,11 +49,16 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let bound = server.bind(http::routes(&app))?;
 
     show_detail(&readiness, coordinator.clone());
-    task::spawn(return_to_service(coordinator.clone(), peers, readiness));
+    task::spawn(return_to_service(coordinator.clone(), peers, readiness.clone()));
     let fetching = task::spawn(keep_fetching(coordinator.clone()));
     let listing = task::spawn(keep_listing(coordinator.clone()));
     let rolling = task::spawn(roll_forward(coordinator));
-    bound.run().await?;
+    let drain = async {
+        if roster.in_tier(Tier::Order).count() > 1 {
+            readiness.drain().await;
+        }
+    };
+    bound.run_with_drain(Box::pin(drain)).await?;
 
     rolling.abort();
     listing.abort();

@@ -27,6 +27,8 @@ use std::{fmt, thread};
 
 /// Interval between checks of the disk space and of the certificate's files.
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
+/// How long a stopping replica still answers. Its callers probe it several times meanwhile.
+const DRAIN_TIME: Duration = Duration::from_millis(350);
 
 /// Returns the tier's part of `/readyz`. It runs for each probe, so it must not block.
 pub type Detail = Arc<dyn Fn() -> Value + Send + Sync>;
@@ -139,8 +141,15 @@ impl Readiness {
     }
 
     /// Makes the replica not ready for the rest of its life.
-    pub fn hold_for_stop(&self) {
+    pub(crate) fn hold_for_stop(&self) {
         self.hold("stopping", "the replica is stopping");
+    }
+
+    /// Becomes not ready for good, and gives the probes of all callers time to notice. A connection that closes under a purchase
+    /// would leave its outcome uncertain until this replica is back.
+    pub async fn drain(&self) {
+        self.hold_for_stop();
+        tokio::time::sleep(DRAIN_TIME).await;
     }
 
     /// Releases `topic`, if it is held.
