@@ -29,18 +29,35 @@ impl Shop {
         states.into_iter().flatten().filter(|state| state.ready).collect()
     }
 
-    /// Says what has become of the work of a catalog that was just stopped, if the shop is still open.
-    pub(crate) async fn describe_handover(&self, stopped: &ReplicaName) {
-        let Some(roster) = self.roster().ok().filter(|roster| roster.member(stopped.as_str()).is_some()) else {
+    /// Says what has become of the work of the catalogs among these stopped replicas, if the shop is still open.
+    pub(crate) async fn describe_handovers(&self, stopped: &[ReplicaName]) {
+        let Ok(roster) = self.roster() else { return };
+        // Another machine has said this itself.
+        let is_meant = |catalog: &&Member| stopped.contains(&catalog.name) && self.is_on_this_machine(catalog);
+        let catalogs: Vec<&Member> = roster.in_tier(Tier::Catalog).filter(is_meant).collect();
+        if catalogs.is_empty() {
             return;
-        };
+        }
         let ready = self.ready_catalogs(&roster).await;
-        match stand_in(&ready, stopped) {
-            Some(stand_in) => say(format_args!("{stand_in} stands in for {stopped}, so everything stays on sale.")),
-            None if ready.is_empty() => {}
-            None => {
-                say(format_args!("No catalog stands in for {stopped}: its copies and orders wait until it is back."));
+        if ready.is_empty() {
+            return self.warn_of_missing_catalogs(&roster).await;
+        }
+        for Member { name, .. } in catalogs {
+            match stand_in(&ready, name) {
+                Some(stand_in) => say(format_args!("{stand_in} stands in for {name}, so everything stays on sale.")),
+                None => {
+                    say(format_args!("No catalog stands in for {name}: its copies and orders wait until it is back."));
+                }
             }
+        }
+    }
+
+    async fn warn_of_missing_catalogs(&self, roster: &Roster) {
+        let is_running = async |tier| {
+            join_all(roster.in_tier(tier).map(|member| self.state(member))).await.iter().any(Result::is_ok)
+        };
+        if is_running(Tier::Frontend).await && !is_running(Tier::Catalog).await {
+            say("No catalog is running, so nothing can be sold.");
         }
     }
 }

@@ -4,8 +4,9 @@ use crate::handover::stand_in;
 use crate::machines::warn_of_needed_machines;
 use crate::out::{say, warn};
 use crate::shop::Shop;
-use cluster::Member;
+use cluster::{Member, Tier};
 use serve::command_line::Fatal;
+use serve::health::Ready;
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -18,7 +19,7 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
     let catalogs = shop.ready_catalogs(&roster).await;
     say(format_args!("{:<10} {:<8} {:<28} {:<12} STATE", "NAME", "PID", "URL", "UPTIME"));
     for member in roster.members().iter().filter(|member| !shop.only_here || shop.is_on_this_machine(member)) {
-        let (line, is_ready) = shop.describe(member, stand_in(&catalogs, &member.name)).await;
+        let (line, is_ready) = shop.describe(member, &catalogs).await;
         say(line);
         all_ready &= is_ready;
         ready.extend(is_ready.then(|| member.clone()));
@@ -38,11 +39,11 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
 }
 
 impl Shop {
-    async fn describe(&self, member: &Member, stand_in: Option<&str>) -> (String, bool) {
+    async fn describe(&self, member: &Member, ready_catalogs: &[Ready]) -> (String, bool) {
         let (name, url) = (&member.name, member.url());
         let is_supervised = self.run_dir.supervisor(name).is_some();
         let line = |pid: &str, uptime: &str, state: &str| format!("{name:<10} {pid:<8} {url:<28} {uptime:<12} {state}");
-        let stopped = stand_in.map(|stand_in| format!("stopped, and {stand_in} stands in"));
+        let stopped = stand_in(ready_catalogs, name).map(|stand_in| format!("stopped, and {stand_in} stands in"));
         if !self.is_on_this_machine(member) {
             let reason = self.not_ready(member).await;
             let state = reason.as_ref().map_or_else(|| "ready".into(), |error| format!("not ready: {error}"));
@@ -54,7 +55,13 @@ impl Shop {
             if !is_supervised && self.not_ready(member).await.is_none() {
                 return (line("-", "-", "ready (not started by `bookend up`)"), true);
             }
-            let state = if is_supervised { "about to be restarted" } else { stopped.as_deref().unwrap_or("stopped") };
+            let is_missed = name.tier() == Tier::Catalog && !ready_catalogs.is_empty();
+            let state = match &stopped {
+                _ if is_supervised => "about to be restarted",
+                Some(stopped) => stopped,
+                None if is_missed => "stopped, and no catalog stands in",
+                None => "stopped",
+            };
             return (line("-", "-", state), false);
         };
         let uptime = self.state(member).await.map(|state| Duration::from_secs(state.uptime_ms / 1000));

@@ -31,10 +31,7 @@ pub(crate) async fn down(shop: &Shop, replicas: &[ReplicaName]) -> Result<(), Fa
             errors.extend(down_anywhere(shop, Some(replica)).await.err());
         }
     }
-    // Another machine has said this itself.
-    for catalog in replicas.iter().filter(|name| name.tier() == Tier::Catalog && shop.machine_of(name).is_none()) {
-        shop.describe_handover(catalog).await;
-    }
+    shop.describe_handovers(replicas).await;
     let last = errors.pop();
     errors.iter().for_each(warn);
     last.map_or(Ok(()), Err)

@@ -215,6 +215,10 @@ impl Order {
         !self.awaited_lines().is_empty() && self.awaited_lines().iter().all(|line| line.expectation.is_unconfirmed())
     }
 
+    pub fn has_unconfirmed_lines(&self) -> bool {
+        self.unconfirmed_items().next().is_some()
+    }
+
     /// The books whose copies still have to be confirmed.
     pub fn unconfirmed_items(&self) -> impl Iterator<Item = ItemId> {
         let is_open = |item: &ItemId| self.expectation(*item).is_some_and(Expectation::is_unconfirmed);

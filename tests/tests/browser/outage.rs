@@ -55,7 +55,7 @@ async fn ten_orders_wait_for_a_killed_catalog_and_are_confirmed_with_chromium() 
     open_checkout(&browser, shop, &email(0)).await;
     shop.kill("catalogB").await;
     browser.clicks("#order").await;
-    browser.wait_for_text("We can’t confirm a book right now.").await;
+    browser.wait_for_text("Nothing has been ordered yet, because we can’t confirm everything").await;
     let mut orders = vec![place_order(&browser, &service).await];
     for nth in 1..10 {
         fill_basket(&browser, shop, [of_a[nth], of_b[nth]]).await;
@@ -64,6 +64,8 @@ async fn ten_orders_wait_for_a_killed_catalog_and_are_confirmed_with_chromium() 
         orders.push(place_order(&browser, &service).await);
     }
     service.desk.wait_for_text("/desk/today", &["10 orders are waiting for the catalog"]).await;
+    service.desk.wait_for_text(&orders[0].desk, &["Awaiting confirmation", "don’t scan them under “Receive”"]).await;
+    shop.customer().wait_for_text(&format!("/books/{}", of_b[0]), &["Sold out"]).await;
     let late = json!({"lines": [{"item": of_b[0], "quantity": 1, "wait": true}],
         "customer": {"name": "Ann Lee", "email": "late@example.org"}});
     tests::gift_cards::send_order(&shop.customer(), "late", &late).await.has_status(409);

@@ -178,7 +178,7 @@ async fn restoring_data_with_its_witness_is_bounded_and_alerts() {
     let (data, old) = (shop.data_of("catalogA"), shop.paths().root().join("old"));
     let name = "catalogA".parse().expect("a name");
     let (witness, old_witness) = (shop.paths().witness(&name), shop.paths().root().join("old-witness"));
-    shop.stop("catalogA").await;
+    shop.kill("catalogA").await;
     copy_files(&data, &old);
     fs::copy(&witness, &old_witness).expect("a file can be copied");
     shop.restart("catalogA").await;
@@ -187,7 +187,7 @@ async fn restoring_data_with_its_witness_is_bounded_and_alerts() {
     assert_eq!(shop.sold().await, stock(8));
     shop.wait_for_agreement(AGREEMENT).await;
     // Restores data and witness together, while no other catalog runs that could report them as outdated.
-    shop.stop("catalogA").await;
+    shop.kill("catalogA").await;
     shop.stop("catalogB").await;
     shop.wipe("catalogA");
     copy_files(&old, &data);

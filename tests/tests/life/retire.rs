@@ -127,7 +127,7 @@ async fn a_retirement_is_refused_while_a_replica_that_may_know_more_is_down() {
     } else {
         ["catalogB", "catalogA"]
     };
-    shop.stop(taker[1]).await;
+    shop.kill(taker[1]).await;
     let missing = refused(&shop, "catalog", retire).await;
     assert!(missing.contains(taker[1]) && missing.contains("Start it"), "{missing}");
     shop.restart(taker[1]).await;

@@ -132,7 +132,8 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
     owner.is_told("replica_down orderB", &["begins"]).await;
     owner.sees(&["Outage of orderB", "Outage of cartC"]).await;
     assert_has(&shop.get("frontendB", "/metrics").await.text, &["kind=\"replica_down\"} 2", "kind=\"disk\"} 0"]);
-    for page in ["/desk/today", "/desk", "/desk/alarms"] {
+    service.shows("/desk/today", "cartC, orderB aren’t responding.").await;
+    for page in ["/desk", "/desk/alarms"] {
         service.shows(page, "Outage of cartC, orderB").await;
     }
     let heartbeats = owner.receiver.inbox().heartbeats;

@@ -31,7 +31,7 @@ async fn page_names_the_other_branch_only_while_the_book_is_unsellable() {
     let (mut here, mut there) = (Vec::new(), Vec::new());
     for item in 1..=TITLES {
         let page = customer.opens(&format!("/books/{item}")).await;
-        let held = page.text.contains("Temporarily unavailable");
+        let held = page.text.contains("To be confirmed");
         if held { there.push(item) } else { here.push(item) }
     }
     assert!(!here.is_empty() && !there.is_empty(), "here {here:?}, there {there:?}");
@@ -46,7 +46,7 @@ async fn page_names_the_other_branch_only_while_the_book_is_unsellable() {
     shop.restart("catalogB").await;
     wait_until(Duration::from_secs(10), "it is the last copy again", async || {
         let page = customer.opens(&format!("/books/{}", there[0])).await;
-        if page.text.contains("Temporarily unavailable") { Err(page.text) } else { Ok(()) }
+        if page.text.contains("To be confirmed") { Err(page.text) } else { Ok(()) }
     })
     .await;
     customer.buys(there[0], 1).await.expect("it is sold again");

@@ -92,7 +92,7 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
         "something else than the page said"
     );
     assert!(list_of_stranded(&shop).await.contains("not retired"), "nothing was done");
-    assert_has(&wait_for_page(&ann, "/desk/replicas", "not retired").await.text, &["Stranded copies"]);
+    assert_has(&wait_for_page(&ann, "/desk/replicas", "Start it again").await.text, &["Stranded copies"]);
 
     let done = confirm_action(&ann, leave, "retire", "catalogB").await;
     assert_has(&done.has_status(200).text, &["Done: catalogA has taken over"]);

@@ -130,8 +130,9 @@ async fn up_and_down_take_several_names_and_status_names_the_stand_in() {
     site.runs(&["up", "catalogB"], &[]).ended_with(0).says(1, "started (pid");
     site.runs(&["status"], &[]).ended_with(1).says(0, "stands in").says(4, " ready");
 
-    site.runs(&["down", "catalogA", "catalogB"], &[]).ended_with(0).says(0, "stands in");
+    site.runs(&["down", "catalogA", "catalogB"], &[]).ended_with(0).says(1, "nothing can be sold");
     site.runs(&["up", "orderB", "catalogA"], &[]).ended_with(0).says(2, "started (pid");
+    site.runs(&["status"], &[]).says(1, "stopped, and no catalog stands in");
     site.get("frontend", "/buy?id=1").await.has_status(200);
 }
 
@@ -279,7 +280,8 @@ async fn restore_recovers_all_units_and_alerts_on_lost_data() {
     site.runs(&["up"], &[]).ended_with(0).says(0, "ALARM");
     can_sell_all(&site).await;
 
-    site.runs(&["down", "catalogB"], &[]).ended_with(0);
+    // Stopped together, the catalogs hand nothing over.
+    site.runs(&["down", "catalogA", "catalogB"], &[]).ended_with(0);
     fs::remove_dir_all(lost).expect("the disk is lost");
     site.catalog(&["restore", "--name", "catalogB", &file]).ended_with(0).says(1, "catalog retire catalogB");
     let up = site.runs(&["up"], &[]);

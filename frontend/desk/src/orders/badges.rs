@@ -45,6 +45,7 @@ pub(crate) fn state_badge(texts: Texts, order: &Order) -> Badge {
         }
         Fulfilment::Packed if order.is_delivery() => (words.to_ship(), "badge state good half"),
         Fulfilment::Packed => (words.to_collect(), "badge state good half"),
+        Fulfilment::Placed if order.has_unconfirmed_lines() => (texts.desk_waiting().unconfirmed(), "badge state wait"),
         Fulfilment::Placed if Tab::Waiting.contains(order) => (texts.desk_waiting().waiting(), "badge state wait"),
         Fulfilment::Placed if online_payment::is_awaited(order) => (words.on_hold(), "badge state"),
         Fulfilment::Placed if advance_payment::is_awaited(order) => (words.on_hold(), "badge state wait"),

@@ -104,7 +104,7 @@ impl Queues {
 
     /// Gives a new order the free copies of its awaited lines, if it is their turn.
     pub(crate) async fn after_sale(&self, order: &Order) {
-        if order.unconfirmed_items().next().is_some() {
+        if order.has_unconfirmed_lines() {
             self.may_have_unconfirmed_lines.store(true, Ordering::SeqCst);
         }
         if order.is_waiting() {

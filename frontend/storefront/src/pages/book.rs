@@ -313,7 +313,15 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
 pub(super) async fn stock_of(shop: &Shop, state: &ItemState) -> StockWords {
     let stock = shop.books.sourcing.stock_words(state);
     let held = stock.can_buy() && stock.expectation().is_none() && shop.books.browse.is_held_elsewhere(state.id).await;
-    if held { StockWords::HeldElsewhere } else { stock }
+    if !held {
+        return stock;
+    }
+    let outage = shop.buying.checkout.outage(&[Line { item: state.id, quantity: Quantity::ONE }]).await;
+    if !outage.is_short(state.id) {
+        return StockWords::HeldElsewhere;
+    }
+    // Earlier orders wait for all of these copies.
+    shop.books.sourcing.awaited_line(state).map_or(StockWords::SoldOut, |line| StockWords::Orderable(line.expectation))
 }
 
 impl Attempt {

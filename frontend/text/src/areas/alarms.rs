@@ -175,8 +175,8 @@ texts! {
             en "However, customers see a security warning in their browser because the shop’s certificate has expired.",
             de "Ihre Kundschaft sieht im Browser allerdings eine Sicherheitswarnung, weil das Zertifikat abgelaufen ist.";
         fewer_copies:
-            en "Until the missing catalog is back, orders for its copies wait for a confirmation. These have to wait too: packing or cancelling its orders, gift cards, limited discount codes, stock counts and new books.",
-            de "Bis der fehlende Katalog zurück ist, warten Bestellungen seiner Exemplare auf eine Bestätigung. Außerdem müssen warten: das Packen und Stornieren seiner Bestellungen, Gutscheine, begrenzte Rabattcodes, Zählungen und neue Bücher.";
+            en "Until the missing catalog is back, orders for its copies wait for a confirmation. These have to wait too: packing or cancelling its orders, counter sales of its copies, gift cards, limited discount codes, stock counts and new books.",
+            de "Bis der fehlende Katalog zurück ist, warten Bestellungen seiner Exemplare auf eine Bestätigung. Außerdem müssen warten: das Packen und Stornieren seiner Bestellungen, Ladenverkäufe seiner Exemplare, Gutscheine, begrenzte Rabattcodes, Zählungen und neue Bücher.";
         no_carts:
             en "Baskets, lists and accounts may not work.",
             de "Warenkörbe, Listen und Konten funktionieren womöglich nicht.";

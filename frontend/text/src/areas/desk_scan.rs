@@ -176,8 +176,8 @@ texts! {
             en "The stock has changed since you scanned these books. Check the copies marked as unavailable.",
             de "Der Bestand hat sich seit dem Scannen geändert. Prüfen Sie die nicht verfügbaren Exemplare.";
         held_elsewhere(title):
-            en "“{title}” is temporarily unavailable. Try again in a moment, or remove it from the list.",
-            de "„{title}“ ist vorübergehend nicht verfügbar. Versuchen Sie es gleich noch einmal oder entfernen Sie den Titel aus der Liste.";
+            en "“{title}” can’t be recorded while part of the shop isn’t responding. Remove it from the list. If you sell it now, make a note and record the sale later.",
+            de "„{title}“ lässt sich nicht buchen, solange ein Teil des Shops nicht antwortet. Entfernen Sie den Titel aus der Liste. Wenn Sie ihn jetzt verkaufen, notieren Sie das und buchen Sie den Verkauf später.";
         stranded(title):
             en "The stock of “{title}” is locked after a technical fault. Remove it from the list and ask an administrator to check the System page.",
             de "Der Bestand von „{title}“ ist nach einer Störung gesperrt. Entfernen Sie den Titel, und bitten Sie einen Administrator, unter System nachzusehen.";

@@ -42,12 +42,12 @@ texts! {
             de "Die neuesten Bestellungen fehlen hier vielleicht. Laden Sie die Seite gleich noch einmal.";
         unconfirmed_orders:
             en {
-                One: "{n} order is waiting for the catalog, and will be confirmed automatically.",
-                Other: "{n} orders are waiting for the catalog, and will be confirmed automatically.",
+                One: "{n} order is waiting for the catalog, and will be confirmed when it’s back. Please put the books aside.",
+                Other: "{n} orders are waiting for the catalog, and will be confirmed when it’s back. Please put the books aside.",
             },
             de {
-                One: "{n} Bestellung wartet auf den Katalog und wird automatisch bestätigt.",
-                Other: "{n} Bestellungen warten auf den Katalog und werden automatisch bestätigt.",
+                One: "{n} Bestellung wartet auf den Katalog und wird bestätigt, sobald er wieder läuft. Bitte legen Sie die Bücher beiseite.",
+                Other: "{n} Bestellungen warten auf den Katalog und werden bestätigt, sobald er wieder läuft. Bitte legen Sie die Bücher beiseite.",
             };
         show_orders: en "Show orders", de "Bestellungen anzeigen";
         orders_unavailable:

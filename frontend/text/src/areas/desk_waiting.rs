@@ -9,6 +9,10 @@ texts! {
         next_hint:
             en "When the missing books arrive, scan them under “Receive”. The order will then move on automatically.",
             de "Scannen Sie die fehlenden Bücher im Wareneingang, sobald sie eintreffen. Die Bestellung läuft dann automatisch weiter.";
+        unconfirmed: en "Awaiting confirmation", de "Wartet auf Bestätigung";
+        unconfirmed_hint:
+            en "The books marked “To be confirmed” are already in your stock, so don’t scan them under “Receive”. Please put them aside. Part of the shop isn’t responding, and will reserve them as soon as it’s back.",
+            de "Die Bücher mit dem Vermerk „Noch nicht bestätigt“ gehören schon zu Ihrem Bestand. Scannen Sie sie also nicht im Wareneingang, sondern legen Sie sie beiseite. Ein Teil des Shops antwortet gerade nicht und reserviert sie, sobald er wieder läuft.";
         split_refunds:
             en "Anything that the customer has paid for the books that move is refunded. They pay for those books again when they arrive.",
             de "Diese Bestellung wird im Voraus bezahlt. Was für die verschobenen Bücher bezahlt wurde, wird erstattet und bei deren Eintreffen erneut bezahlt.";

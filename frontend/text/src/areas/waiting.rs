@@ -66,8 +66,8 @@ texts! {
             en "You can still order. You pay nothing until we’ve confirmed your order, and nothing for a copy that turns out to be sold.",
             de "Sie können trotzdem bestellen. Sie zahlen erst, wenn wir Ihre Bestellung bestätigt haben, und nichts für ein Exemplar, das schon verkauft ist.";
         unconfirmed_now:
-            en "We can’t confirm a book right now. Please tell us whether you’d still like to order it.",
-            de "Wir können ein Buch gerade nicht zusagen. Bitte entscheiden Sie, ob Sie es trotzdem bestellen möchten.";
+            en "Nothing has been ordered yet, because we can’t confirm everything right now. If you’re happy to wait, please place your order again.",
+            de "Es wurde noch nichts bestellt, weil wir gerade nicht alles zusagen können. Wenn Sie warten möchten, senden Sie Ihre Bestellung bitte noch einmal ab.";
         leave_out: en "Leave it out", de "Ohne dieses Buch bestellen";
         confirms_and_writes:
             en "We’ll email you as soon as we can confirm your order.",

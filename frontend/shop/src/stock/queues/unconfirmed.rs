@@ -68,7 +68,7 @@ impl Queues {
     /// Returns the orders that wait for a catalog.
     async fn unconfirmed_orders(&self) -> Result<Vec<Order>, Problem> {
         let queue = self.reader.queue(None).await?.into_iter().map(|listed| listed.order);
-        Ok(queue.filter(|order| order.unconfirmed_items().next().is_some()).collect())
+        Ok(queue.filter(Order::has_unconfirmed_lines).collect())
     }
 
     /// Fills the unconfirmed lines, and gives up those whose copies are gone. Returns whether there were any.
