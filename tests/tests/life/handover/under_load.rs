@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use tests::gift_cards::GiftCard;
 use tests::service::Service;
-use tests::{ApiClient, Cluster, Crowd, Customer, seed, wait_until};
+use tests::{ApiClient, Cluster, Crowd, seed, wait_until};
 use uuid::Uuid;
 
 /// The book that the crowd buys, and the copies that are delivered for it.
@@ -30,10 +30,8 @@ struct Day<'a> {
 
 impl Day<'_> {
     async fn work(&self, singles: &[u32]) {
-        // The shop limits how many new carts one visitor begins.
-        let customer = self.shop.customer();
         for (nth, item) in singles.iter().copied().cycle().enumerate().take_while(|_| !self.is_over.get()) {
-            let number = if nth % 2 == 0 { Self::check_out(&customer, item).await } else { self.buy(item).await };
+            let number = if nth % 2 == 0 { self.check_out(item).await } else { self.buy(item).await };
             self.take_step(number, "pack").await;
             match nth % 3 {
                 0 => self.take_step(number, "cancel").await,
@@ -49,9 +47,11 @@ impl Day<'_> {
         self.shop.customer().buys(item, 1).await.unwrap_or_else(|answer| panic!("book {item}: {answer}")).number
     }
 
-    async fn check_out(customer: &Customer, item: u32) -> u64 {
+    async fn check_out(&self, item: u32) -> u64 {
+        let customer = self.shop.customer();
         let add = customer.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": item, "quantity": 1}));
-        customer.send(add).await.has_status(200);
+        // Each address may begin only a few carts a second.
+        customer.send(add.header("X-Forwarded-For", format!("192.0.2.{}", item % 256))).await.has_status(200);
         let checkout = customer.request(Method::POST, "/api/v1/cart/checkout").header("Idempotency-Key", new_key());
         customer.send(checkout).await.has_status(201).integer("/number")
     }
