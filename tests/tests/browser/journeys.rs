@@ -304,7 +304,7 @@ async fn the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing(e
     let changed = format!("{}{}", &secret[..35], if secret.ends_with('0') { '1' } else { '0' });
     let wrong = there.replace(&secret, &changed);
     anywhere.opens(&wrong).await;
-    anywhere.says(".failure .code", "404").await;
+    anywhere.says("h1", "Order not found").await;
     let answer = shop.customer().opens(&wrong.replace(&shop.url("frontendB"), "")).await;
     answer.has_status(404);
     for what in [heading.as_str(), secret.as_str(), "RPCs", "10.00", "Ordered"] {

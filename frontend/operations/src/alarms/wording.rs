@@ -424,8 +424,8 @@ mod tests {
         assert_eq!(message.subject, "Alarm: Outage on server 192.0.2.7");
         let paragraphs = [
             "The shop is open and selling. Until the missing catalog is back, orders for its copies wait for a \
-             confirmation. These have to wait too: packing or cancelling its orders, gift cards, limited discount \
-             codes, stock counts and new books.",
+             confirmation. These have to wait too: packing or cancelling its orders, counter sales of its copies, gift \
+             cards, limited discount codes, stock counts and new books.",
             "# Outage on server 192.0.2.7\n\
              catalogB, orderB aren’t responding. It began on 1 January 1970, 00:00 UTC.",
             "What to do: Check that server 192.0.2.7 is switched on and connected to the network. Run the first \
