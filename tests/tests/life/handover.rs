@@ -181,6 +181,27 @@ async fn the_desk_tells_a_stop_from_a_crash() {
 }
 
 #[tokio::test]
+async fn no_gift_card_pays_for_a_copy_on_a_lost_disk() {
+    let service = shop_with_singles().await;
+    let shop = &service.shop;
+    let card = GiftCard::issue(shop, 50_000).await;
+    shop.kill("catalogB").await;
+    shop.wipe("catalogB");
+    shop.restart("catalogB").await;
+    service.desk.wait_for_text("/desk/today", &["Put them back on sale"]).await;
+    card.spend(shop, "till", 1).await.has_status(200);
+
+    let mut body = order_body(&[], &[&card]);
+    body["lines"] = SINGLES.iter().map(|item| json!({"item": item, "quantity": 1, "wait": true})).collect();
+    send_order(&shop.customer(), "card", &body).await.is_problem(503, "balances-unavailable");
+    body["gift_cards"] = json!([]);
+    let order = PlacedOrder::from_answer(send_order(&shop.customer(), "no-card", &body).await.has_status(201));
+    done(shop, "catalog", &["retire", "catalogB"]).await;
+    service.mail(tests::trade::EMAIL, "the books below are yours").await;
+    order.advance(&service, "packed").await;
+}
+
+#[tokio::test]
 async fn a_stopped_catalog_waits_for_its_stand_in() {
     let shop = shop_with(4).await;
     shares(&shop).await;
