@@ -77,7 +77,7 @@ pub struct NewLine {
     #[serde(deserialize_with = "whole::quantity")]
     pub quantity: Quantity,
     /// Whether the line may wait for stock if there are too few copies. Requires a `customer`, and a book whose `supply` allows it.
-    /// With any book, it may then also wait for copies that the shop can't confirm during an outage.
+    /// During an outage, a line of any book may also wait for copies that the shop can't confirm.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub wait: bool,
 }

@@ -1,4 +1,4 @@
-//! A catalog that is stopped on purpose hands over, and nobody notices.
+//! Planned stops of catalogs: customers and staff can do everything while another catalog stands in.
 
 mod under_load;
 

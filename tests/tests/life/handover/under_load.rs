@@ -23,7 +23,7 @@ struct Day<'a> {
     shop: &'a Cluster,
     api: ApiClient<'a>,
     card: GiftCard,
-    /// The number of single copies that have gone all their way. Each takes a cent from the card.
+    /// The number of single copies that have been sold and are back in stock. The card pays a cent for each.
     turns: Cell<u64>,
     is_over: Cell<bool>,
 }

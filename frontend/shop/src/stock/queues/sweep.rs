@@ -19,9 +19,9 @@ use std::time::{Duration, Instant};
 
 /// Time between two looks for free copies.
 const SWEEP_INTERVAL: Duration = Duration::from_secs(15);
-/// One in so many sweeps looks for unconfirmed lines without a sign of them. Their order replica may have been away.
+/// Every twentieth sweep looks for unconfirmed lines in any case, because the only order replica with one may have been down.
 const SWEEPS_PER_FULL_SWEEP: u32 = 20;
-/// Time between two looks at whether a catalog is back. They send no request.
+/// Time between two checks of whether a catalog is back. A check reads the last probes, and sends no request.
 const OUTAGE_POLL: Duration = Duration::from_secs(1);
 
 /// The first day of sale of each book, if that is still ahead.
