@@ -2,6 +2,10 @@
 //!
 //! actix-web has one only for the first request of a connection, and ends its idle timer at the first byte of the next. A client
 //! that stalls there would keep the connection for ever.
+//!
+//! The same timer wakes a connection once after a response. If a request's body wasn't read, actix-http 3.20 closes the connection
+//! a moment later, by a clock that it updates twice a second. On a busy thread, that moment is already past when its timer is set,
+//! and the timer then wakes nobody.
 
 use crate::Limits;
 use crate::connection_slots::Connection;
@@ -56,13 +60,17 @@ pub(crate) struct HeadTimeout {
     head: Duration,
     /// For a head that has begun together with the request before it. Otherwise actix-web closes an idle connection first.
     idle: Duration,
+    disconnect: Duration,
+    /// When the timer last fired.
+    fired: Instant,
     timer: Pin<Box<Sleep>>,
 }
 
 impl HeadTimeout {
     pub(crate) fn new(connection: Rc<Connection>, limits: Limits) -> Self {
         let idle = limits.keep_alive + limits.head;
-        Self { connection, head: limits.head, idle, timer: Box::pin(sleep(idle)) }
+        let Limits { head, disconnect, .. } = limits;
+        Self { connection, head, idle, disconnect, fired: Instant::now(), timer: Box::pin(sleep(idle)) }
     }
 
     pub(crate) const fn connection(&self) -> &Rc<Connection> {
@@ -84,22 +92,33 @@ impl HeadTimeout {
 
     /// Whether the deadline has passed. If not, the task is woken by then.
     pub(crate) fn has_expired(&mut self, context: &mut Context<'_>) -> bool {
-        let deadline = match self.connection.phase.get() {
+        // A timer that is too early is left alone until it fires: setting it for each request would slow cached answers down.
+        if let Some(alarm) = self.next_alarm().filter(|alarm| *alarm < self.timer.deadline()) {
+            self.timer.as_mut().reset(alarm);
+        }
+        while self.timer.as_mut().poll(context).is_ready() {
+            self.fired = Instant::now();
+            if self.deadline().is_some_and(|deadline| deadline <= self.fired) {
+                return true;
+            }
+            let alarm = self.next_alarm().unwrap_or(self.fired + self.idle);
+            self.timer.as_mut().reset(alarm);
+        }
+        false
+    }
+
+    fn deadline(&self) -> Option<Instant> {
+        match self.connection.phase.get() {
             Phase::Busy => None,
             Phase::Idle(since) => Some(since + self.idle),
             Phase::Head(since) => Some(since + self.head),
-        };
-        // A timer that is too early is left alone until it fires: setting it for each request would slow cached answers down.
-        if let Some(deadline) = deadline.filter(|deadline| *deadline < self.timer.deadline()) {
-            self.timer.as_mut().reset(deadline);
         }
-        while self.timer.as_mut().poll(context).is_ready() {
-            let now = Instant::now();
-            if deadline.is_some_and(|deadline| deadline <= now) {
-                return true;
-            }
-            self.timer.as_mut().reset(deadline.unwrap_or(now + self.idle));
+    }
+
+    fn next_alarm(&self) -> Option<Instant> {
+        match self.connection.phase.get() {
+            Phase::Idle(since) if self.fired < since + self.disconnect => Some(since + self.disconnect),
+            Phase::Busy | Phase::Idle(_) | Phase::Head(_) => self.deadline(),
         }
-        false
     }
 }

@@ -177,3 +177,20 @@ async fn every_head_has_a_deadline_but_an_idle_connection_and_a_slow_stream_stay
     assert!(late.contains("at last"), "{late}");
     shop.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_busy_server_closes_the_connection_of_a_body_that_it_did_not_read() {
+    const DISCONNECT: Duration = Duration::from_millis(100);
+    let limits = Limits { workers: 1, disconnect: DISCONNECT, ..Limits::default() };
+    let shop = start_within(limits, member("catalogA", 0), &secrets(), |config: &mut ServiceConfig| {
+        let blocks_its_thread = async || {
+            std::thread::sleep(DISCONNECT * 3);
+            actix_web::HttpResponse::NoContent().finish()
+        };
+        config.route("/busy", web::post().to(blocks_its_thread));
+    });
+    let request = "POST /busy HTTP/1.1\r\nHost: shop\r\nContent-Length: 2\r\n\r\n";
+    let response = send_slow_request(&shop, request, "").await;
+    assert!(response.starts_with("HTTP/1.1 204"), "{response}");
+    shop.stop().await;
+}
