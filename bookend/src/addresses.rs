@@ -1,8 +1,9 @@
 //! The last lines of `bookend up`: the addresses of the shop, and how its owner gets to the desk.
 
+use crate::https::warn_of_unserved_address;
 use crate::out::say;
 use crate::shop::Shop;
-use cluster::{Member, Roster, Tier};
+use cluster::{Host, Member, Roster, Tier};
 use serde::de::DeserializeOwned;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::time::{Duration, Instant};
@@ -42,10 +43,11 @@ impl Shop {
             say(format_args!("\n    {url}{link}\n"));
             say("It works once, within 24 hours. If you lose it, `bookend up` prints a new one.");
         } else {
-            let token = self.paths.root().join("operator.token");
+            let token = self.paths.secrets().join("operator.token");
             say(format_args!("\nSign in at the desk with your password, or with the token in {}.", token.display()));
         }
         self.describe_offsite_copy(roster).await;
+        warn_of_unserved_address(roster);
     }
 
     /// Asks a frontend something that depends on the shop's settings; `None` if it can't tell.
@@ -68,12 +70,12 @@ impl Shop {
 }
 
 /// The address at which other machines reach a frontend; `None` where it listens for this machine alone.
-fn phone_address(frontend: &Member) -> Option<SocketAddr> {
-    if frontend.ip.is_loopback() {
-        return None;
+fn phone_address(frontend: &Member) -> Option<String> {
+    match frontend.host {
+        Host::Ip(ip) if ip.is_loopback() => None,
+        Host::Ip(ip) if ip.is_unspecified() => Some(SocketAddr::new(network_address()?, frontend.port).to_string()),
+        Host::Ip(_) | Host::Name(_) => Some(frontend.address()),
     }
-    let ip = if frontend.ip.is_unspecified() { network_address()? } else { frontend.ip };
-    Some(SocketAddr::new(ip, frontend.port))
 }
 
 /// The address of this machine in its network. The socket selects a route to an address for documentation and sends nothing.

@@ -34,6 +34,8 @@ pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
 }
 
 async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
+    // This is tried again, unless the shop is closed meanwhile.
+    shop.wait_for_names(Opener::Up).await?;
     shop.reject_lost_data()?;
     let roster = shop.roster()?;
     shop.create_directories()?;

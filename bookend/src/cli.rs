@@ -17,7 +17,6 @@ use clap::{Args, Parser, Subcommand};
 use cluster::ReplicaName;
 use serve::command_line::{Fatal, ShopArgs};
 use std::ffi::OsString;
-use std::net::IpAddr;
 use std::process::ExitCode;
 
 const ABOUT: &str = "\
@@ -34,8 +33,8 @@ struct Cli {
     #[command(flatten)]
     shop: ShopArgs,
     /// This machine's address in env.cfg, if it is not assigned to a local interface
-    #[arg(long, env = "MACHINE_IP", value_name = "IP", global = true)]
-    machine: Option<IpAddr>,
+    #[arg(long, env = "MACHINE_IP", value_name = "ADDRESS", global = true)]
+    machine: Option<cluster::Host>,
     /// Act on this machine only. Without it, commands reach the other machines in env.cfg over SSH
     #[arg(long, global = true)]
     here: bool,
@@ -63,6 +62,14 @@ enum Command {
         /// settings
         #[arg(long)]
         sample_purchases: bool,
+    },
+    /// Create a new shop's secrets and opening stock, for containers that then run one replica each
+    ///
+    /// It starts nothing, and changes nothing if the shop exists. Run it with the data directory of the first catalog.
+    Create {
+        /// Opening stock, in the format used by `bookend catalog import` [default: a few hundred classics]
+        #[arg(long, env = "SEED", value_name = "FILE")]
+        stock: Option<std::path::PathBuf>,
     },
     /// Stop the shop, or some replicas; the data is kept
     ///
@@ -188,7 +195,7 @@ enum Host {
     /// Let `up` and `reload` start new replicas on another machine over SSH. The machine must be listed in env.cfg
     Add {
         /// The address of the machine in env.cfg
-        ip: IpAddr,
+        address: cluster::Host,
     },
     /// Choose whether this machine's replicas start at boot
     ///
@@ -312,12 +319,13 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Up { start, replicas } if replicas.is_empty() => start::up(&mut shop, &start).await?,
         Command::Up { start, replicas } => start::up_only(&mut shop, &Start { only: replicas, ..start.start }).await?,
         Command::Run { start, sample_purchases } => return run::run(shop, &start, sample_purchases).await,
+        Command::Create { stock } => shop.create(stock.as_deref())?,
         Command::Down { replicas } => stop::down(&shop, &replicas).await?,
         Command::Reload { replicas } => reload::reload(&mut shop, &replicas).await?,
         Command::Status { ignore_alarms } => return status::status(&shop, ignore_alarms).await,
         Command::Logs(arguments) => logs::logs(&shop, &arguments).await?,
         Command::Kill { replica } => stop::kill(&shop, &replica).await?,
-        Command::Host(Host::Add { ip }) => join::add(&shop, ip).await?,
+        Command::Host(Host::Add { address }) => join::add(&shop, &address).await?,
         Command::Host(Host::Autostart { choice }) => autostart::choose(&mut shop, choice)?,
         Command::Host(Host::Invite { port }) => join::invite(&shop, port).await?,
         Command::Host(Host::Join { code }) => join::join(&mut shop, &code).await?,

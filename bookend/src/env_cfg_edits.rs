@@ -42,7 +42,8 @@ pub(crate) fn with_unattended_settings(text: &str, original: &str, can_change: b
     for (line, (key, value)) in lines(original).filter_map(|line| Some((line, setting(line)?))) {
         let own: Vec<&str> =
             lines(text).filter_map(setting).filter(|(own, _)| *own == key).map(|(_, value)| value).collect();
-        let is_unattended = ["backup_", "alarm_", "heartbeat_", "url"].iter().any(|prefix| key.starts_with(prefix));
+        let is_unattended =
+            ["backup_", "alarm_", "heartbeat_", "url", "listen_at_url"].iter().any(|prefix| key.starts_with(prefix));
         let longer = format!("{}\n{line}\n", merged.trim_end());
         // These don't fit every shop.
         let is_fitting_acme = key.starts_with("acme") && cluster::Roster::parse(&longer, "".as_ref()).is_ok();

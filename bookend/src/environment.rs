@@ -1,6 +1,6 @@
 //! The environment variables of a shop: those that other machines get, and those that a later start needs.
 
-use crate::shop::{Shop, has_address};
+use crate::shop::Shop;
 use std::collections::BTreeMap;
 use std::fs;
 
@@ -22,8 +22,8 @@ impl Shop {
             ("DATA_DIR".into(), self.paths.root().display().to_string()),
         ]);
         // Only a translated address is named. A replica that starts before its machine has a named one listens at all addresses.
-        let translated = self.address.filter(|ip| !has_address(*ip));
-        location.extend(translated.map(|ip| ("MACHINE_IP".to_owned(), ip.to_string())));
+        let translated = self.address.as_ref().filter(|host| !host.is_here());
+        location.extend(translated.map(|host| ("MACHINE_IP".to_owned(), host.to_string())));
         location
     }
 

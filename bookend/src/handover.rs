@@ -10,7 +10,7 @@ use std::time::Duration;
 use wire::paths;
 
 /// Timeout of the announcement. A catalog that misses it asks the others to stand in, and they decline.
-const REQUEST_TIMEOUT: Duration = Duration::from_millis(500);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Shop {
     /// Tells the catalogs not to hand over, if all of them are about to stop. Each can then open again without the others.

@@ -1,12 +1,13 @@
-//! The steps of `bookend up` for a shop with `acme=on`: it checks the ports, and waits for the certificate.
+//! The steps of `bookend up` for a shop that serves HTTPS itself: it checks the ports, and waits for the certificate.
 
 use crate::out::{say, warn};
 use crate::shop::{Shop, failed};
 use acme::Renewer;
-use cluster::{AcmeSettings, Roster, Tier};
-use serve::clock;
+use cluster::{Host, Member, Roster, Tier};
 use serve::command_line::Fatal;
 use serve::server::check_public_port;
+use serve::{Certificate, clock};
+use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
 /// Maximum time in which frontends read a new certificate.
@@ -17,8 +18,8 @@ impl Shop {
     /// Checks the public ports of `roster`, except those that running frontends have by the `present` one.
     pub(crate) fn check_public_ports(&self, roster: &Roster, present: &Roster) -> Result<(), Fatal> {
         let is_running = present.in_tier(Tier::Frontend).any(|frontend| self.run_dir.replica(&frontend.name).is_some());
-        let own: Vec<u16> = present.acme().iter().filter(|_| is_running).flat_map(AcmeSettings::ports).collect();
-        let mut ports = roster.acme().into_iter().flat_map(|acme| acme.ports()).filter(|port| !own.contains(port));
+        let own: Vec<u16> = if is_running { present.public_ports() } else { Vec::new() };
+        let mut ports = roster.public_ports().into_iter().filter(|port| !own.contains(port));
         ports.try_for_each(check_public_port).map_err(|error| Fatal::Usage(error.to_string()))
     }
 
@@ -67,4 +68,34 @@ impl Shop {
     fn renewer(&self, roster: &Roster) -> Option<Renewer> {
         roster.acme().map(|settings| Renewer::new(settings, &self.paths))
     }
+}
+
+/// Warns if customers can't open the address of a shop with its own certificate, and returns whether that is so. A proxy on
+/// another machine is not checked.
+pub(crate) fn warn_of_unserved_address(roster: &Roster) -> bool {
+    let has_other_server = roster.listens_at_url() == Some(false) || !roster.trusted_proxies().is_empty();
+    let url = roster.url().filter(|url| url.is_https() && roster.certificate().is_some() && !has_other_server);
+    if let Some((url, files)) = url.zip(roster.certificate())
+        && Certificate::is_for_other_names(files, url.host())
+    {
+        let (file, host) = (files.certificate.display(), url.host());
+        warn(format_args!("ALARM: Browsers will refuse {url}, because {file} is not a certificate for {host}."));
+        return true;
+    }
+    let Some(url) = url.filter(|_| roster.public_ports().is_empty() && !roster.spans_machines()) else { return false };
+    let port = url.port();
+    let is_loopback = |host: &Host| matches!(host, Host::Ip(ip) if ip.is_loopback());
+    let advice = match roster.in_tier(Tier::Frontend).find(|frontend| frontend.port == port) {
+        Some(Member { name, host, .. }) if is_loopback(host) => {
+            if url.host() == "localhost" || url.ip().is_some_and(|ip| ip.is_loopback()) {
+                return false;
+            }
+            format!("Set {name}_ip=0.0.0.0 in env.cfg, and run `bookend down` and `bookend up`.")
+        }
+        Some(_) => return false,
+        None if TcpStream::connect(("localhost", port)).is_ok() => return false,
+        None => format!("Run `bookend up --url {url}`. If a proxy passes requests on, add --behind-proxy."),
+    };
+    warn(format_args!("ALARM: Customers can't reach {url}, because nothing listens for them on port {port}. {advice}"));
+    true
 }

@@ -8,12 +8,11 @@ use crate::out::say;
 use crate::shop::{Shop, failed};
 use crate::signals::Signals;
 use actix_web::web::{self, Data, Json};
-use cluster::{Member, ReplicaName, Secrets, Tier};
+use cluster::{Host, Member, ReplicaName, Secrets, Tier};
 use serde_json::Value;
 use serve::command_line::Fatal;
 use serve::{Caller, Insider, Limits, Readiness, Server};
 use std::fmt;
-use std::net::{IpAddr, SocketAddr};
 use std::str::FromStr;
 use std::time::Duration;
 use tokio::sync::Notify;
@@ -27,13 +26,14 @@ const PATH: &str = "/files";
 /// A one-time code, such as `192.0.2.10:40123/0f3a…`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Code {
-    address: SocketAddr,
+    host: Host,
+    port: u16,
     key: String,
 }
 
 impl fmt::Display for Code {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{}/{}", self.address, self.key)
+        write!(to, "{}/{}", self.host.with_port(self.port), self.key)
     }
 }
 
@@ -42,22 +42,24 @@ impl FromStr for Code {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let (address, key) = text.trim().split_once('/').ok_or("a code consists of an address, a slash and a key")?;
-        let address = address.parse().map_err(|_| "the part before the slash is not an address")?;
+        let parse = |(host, port): (&str, &str)| host.trim_matches(['[', ']']).parse().ok().zip(port.parse().ok());
+        let (host, port) =
+            address.rsplit_once(':').and_then(parse).ok_or("the part before the slash is not an address")?;
         let is_key = key.len() == 32 && key.bytes().all(|byte| byte.is_ascii_hexdigit());
-        if is_key { Ok(Self { address, key: key.to_owned() }) } else { Err("the key after the slash is incomplete") }
+        if is_key { Ok(Self { host, port, key: key.to_owned() }) } else { Err("the key after the slash is incomplete") }
     }
 }
 
 /// Lets commands start replicas without data on this machine, over SSH.
-pub(crate) async fn add(shop: &Shop, ip: IpAddr) -> Result<(), Fatal> {
+pub(crate) async fn add(shop: &Shop, host: &Host) -> Result<(), Fatal> {
     let roster = shop.roster()?;
-    let machine = shop.other_machines(&roster).into_iter().find(|machine| machine.ip == ip);
+    let machine = shop.other_machines(&roster).into_iter().find(|machine| machine.host == *host);
     let machine = machine.ok_or_else(|| {
-        Fatal::Usage(format!("{} has no replica on another machine with the address {ip}", shop.env_cfg.display()))
+        Fatal::Usage(format!("{} has no replica on another machine with the address {host}", shop.env_cfg.display()))
     })?;
     machine.add().await?;
     say(format_args!(
-        "{ip} was added: `bookend up` starts its replicas, and `bookend reload` tells the other replicas about them."
+        "{host} was added: `bookend up` starts its replicas, and `bookend reload` tells the other replicas about them."
     ));
     Ok(())
 }
@@ -65,10 +67,7 @@ pub(crate) async fn add(shop: &Shop, ip: IpAddr) -> Result<(), Fatal> {
 /// Offers the files of the shop, and ends when another machine has them.
 pub(crate) async fn invite(shop: &Shop, port: u16) -> Result<(), Fatal> {
     let roster = shop.roster()?;
-    let here = roster
-        .members()
-        .iter()
-        .find(|member| shop.is_on_this_machine(member) && !member.ip.is_loopback() && !member.ip.is_unspecified());
+    let here = roster.members().iter().find(|member| shop.is_on_this_machine(member) && !member.host.is_local_only());
     let here = here.ok_or_else(|| {
         let env_cfg = shop.env_cfg.display();
         Fatal::Usage(format!("{env_cfg} has no replica on this machine with an address that other machines can reach"))
@@ -78,13 +77,13 @@ pub(crate) async fn invite(shop: &Shop, port: u16) -> Result<(), Fatal> {
     let member = Member { port, ..here.clone() };
     let readiness = Readiness::new(&member.name);
     let limits = Limits { workers: 1, ..Limits::default() };
-    let (address, secrets) = (member.ip, Secrets::of_code(&key));
+    let (host, secrets) = (member.host.clone(), Secrets::of_code(&key));
     let offered = Data::new((files, Notify::new()));
     let offer = offered.clone();
     let bound = Server { member, secrets, certificate: None, readiness, limits }.bind(move |config| {
         config.app_data(offer.clone()).route(PATH, web::get().to(hand_over));
     })?;
-    let code = Code { address: SocketAddr::new(address, bound.address().port()), key };
+    let code = Code { host, port: bound.address().port(), key };
     say(format_args!("Run this on the other machine within {} minutes:\n", VALID_FOR.as_secs() / 60));
     say(format_args!("  bookend host join {code}\n"));
     say("Leave this command running until that machine has joined.");
@@ -114,7 +113,7 @@ async fn hand_over(_: Insider, offered: Data<(Value, Notify)>) -> Json<Value> {
 pub(crate) async fn join(shop: &mut Shop, code: &Code) -> Result<(), Fatal> {
     let name: ReplicaName = Tier::Frontend.first();
     let (tier, letter) = (name.tier(), name.letter());
-    let from = Member { tier, letter, name: name.clone(), ip: code.address.ip(), port: code.address.port() };
+    let from = Member { tier, letter, name: name.clone(), host: code.host.clone(), port: code.port };
     let caller = Caller::new(&Secrets::of_code(&code.key), &name);
     let files: MachineFiles = caller.get(&from, PATH, TIMEOUT).await.map_err(|error| {
         Fatal::Failed(format!(

@@ -71,7 +71,7 @@ pub(crate) async fn start_here(
     let _lock = shop.lock()?;
     let (here, before) = prepare_here(shop, roster, how, may_need_opening_stock)?;
     shop.start_missing(&here, &before, how.supervise).await?;
-    shop.mention_removed_replicas(&shop.members_here(roster)?);
+    shop.mention_removed_replicas(roster);
     Ok(())
 }
 
@@ -116,7 +116,9 @@ impl Shop {
         for (member, before) in members.iter().zip(before) {
             let Member { name, port, .. } = member;
             if *before == Before::Stopped {
-                if TcpListener::bind(member.listen_address()).is_err_and(|error| error.kind() == ErrorKind::AddrInUse) {
+                if TcpListener::bind(member.listen_address(true))
+                    .is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
+                {
                     problems.push(format!(
                         "Port {port}, which {name} needs, is in use by another program: stop that program, or \
                          change {name}_port in {}.",
@@ -127,7 +129,7 @@ impl Shop {
                 problems.push(format!(
                     "{name} is running at {address}, but {} now says {} port {port}: run `bookend down` first.",
                     self.env_cfg.display(),
-                    member.ip
+                    member.host
                 ));
             }
         }
@@ -180,13 +182,16 @@ impl Shop {
         Ok(())
     }
 
-    /// Names the running replicas that are not among the `members` of this machine.
-    fn mention_removed_replicas(&self, members: &[Member]) {
-        for name in self.run_dir.replicas() {
-            if !members.iter().any(|member| member.name == name) && self.run_dir.is_running(&name) {
-                let config = self.env_cfg.display();
-                say_of(&name, format_args!("still running, but no longer in {config}: `bookend down {name}` stops it"));
-            }
+    /// Names the running replicas that `env.cfg` no longer has on this machine.
+    fn mention_removed_replicas(&self, roster: &Roster) {
+        let config = self.env_cfg.display();
+        for name in self.run_dir.replicas().into_iter().filter(|name| self.run_dir.is_running(name)) {
+            let reason = match roster.member(name.as_str()) {
+                Some(member) if self.is_on_this_machine(member) => continue,
+                Some(member) => format!("{config} now has it on {}: check {name}_ip", member.host),
+                None => format!("no longer in {config}: `bookend down {name}` stops it"),
+            };
+            say_of(&name, format_args!("still running, but {reason}"));
         }
     }
 }

@@ -37,7 +37,7 @@ impl MachineFiles {
 
     /// Like [`Self::read`], with this text in place of the file `env.cfg`.
     pub(crate) fn with_env_cfg(shop: &Shop, roster: &Roster, env_cfg: String) -> Result<Self, Fatal> {
-        let data = shop.paths.root();
+        let data = &shop.paths.secrets();
         Secrets::open(data).map_err(|error| Fatal::Usage(error.to_string()))?;
         let secrets = SECRET_FILES.into_iter().filter_map(|name| {
             let text = fs::read_to_string(data.join(name)).ok()?;
@@ -98,7 +98,7 @@ impl MachineFiles {
     }
 
     pub(crate) fn reject_other_shop(&self, shop: &Shop) -> Result<(), Fatal> {
-        let data = shop.paths.root();
+        let data = &shop.paths.secrets();
         let id = "cluster.id";
         let own = fs::read_to_string(data.join(id)).ok();
         if own.is_some_and(|own| self.secrets.get(id).is_none_or(|new| own.trim() != new.trim())) {
@@ -117,7 +117,7 @@ impl MachineFiles {
     /// # Errors
     /// If this machine has data of another shop; then nothing is changed.
     pub(crate) fn store(&self, shop: &mut Shop) -> Result<(), Fatal> {
-        let data = shop.paths.root().to_owned();
+        let data = shop.paths.secrets();
         self.reject_other_shop(shop)?;
         if let Some(name) = self.beside.keys().find(|name| !is_beside(Path::new(name))) {
             return Err(Fatal::Failed(format!("{name} is not in the same folder as env.cfg")));

@@ -6,13 +6,12 @@
 use crate::machine_files::MachineFiles;
 use crate::out::{say, say_of, warn};
 use crate::readiness::READY_WITHIN;
-use crate::shop::{Shop, failed, failed_at, has_address};
+use crate::shop::{Shop, failed, failed_at};
 use crate::ssh::{Machine, ProgramCopy, SHOPS};
-use cluster::{ClusterId, Member, ReplicaName, Roster, Tier, machines};
+use cluster::{ClusterId, Host, Member, ReplicaName, Roster, Tier, machines};
 use futures::future::join_all;
 use serve::command_line::Fatal;
 use std::fs;
-use std::net::IpAddr;
 use std::time::{Duration, Instant};
 
 /// Interval for polling replicas that are starting.
@@ -21,7 +20,7 @@ const POLL: Duration = Duration::from_millis(100);
 impl Shop {
     /// Whether this machine runs the replica.
     pub(crate) fn is_on_this_machine(&self, member: &Member) -> bool {
-        member.is_here() || self.address == Some(member.ip)
+        self.address.as_ref() == Some(&member.host) || member.is_here()
     }
 
     /// Returns the replicas that this machine runs. There may be none if the commands reach the other machines.
@@ -40,20 +39,20 @@ impl Shop {
 
     /// Returns the other machines of the shop, unless this command acts here only.
     pub(crate) fn other_machines(&self, roster: &Roster) -> Vec<Machine> {
-        let id = fs::read_to_string(self.paths.root().join("cluster.id")).ok();
+        let id = fs::read_to_string(self.paths.secrets().join("cluster.id")).ok();
         let cluster: Option<ClusterId> = id.and_then(|id| id.trim().parse().ok());
         let others = roster.members().iter().filter(|member| !self.only_here && !self.is_on_this_machine(member));
-        let mut addresses: Vec<IpAddr> = others.map(|member| member.ip).collect();
+        let mut addresses: Vec<Host> = others.map(|member| member.host.clone()).collect();
         addresses.sort_unstable();
         addresses.dedup();
-        addresses.into_iter().map(|ip| Machine::new(ip, roster.ssh().clone(), cluster)).collect()
+        addresses.into_iter().map(|host| Machine::new(host, roster.ssh().clone(), cluster)).collect()
     }
 
     /// Returns the other machine that runs a replica, unless this command acts here only.
     pub(crate) fn machine_of(&self, replica: &ReplicaName) -> Option<Machine> {
         let roster = self.roster().ok()?;
-        let ip = roster.member(replica.as_str())?.ip;
-        self.other_machines(&roster).into_iter().find(|machine| machine.ip == ip)
+        let host = &roster.member(replica.as_str())?.host;
+        self.other_machines(&roster).into_iter().find(|machine| machine.host == *host)
     }
 
     /// Whether the shop may need an opening stock. Always true on one machine, where [`Self::take_opening_stock`] looks for
@@ -71,17 +70,16 @@ impl Shop {
         if self.has_secrets() {
             return Ok(false);
         }
-        let copy = |from: IpAddr| {
+        let copy = |from: &Host| {
             let data = self.paths.root().display();
             Fatal::Usage(format!(
                 "the shop exists on {from}: run `bookend host invite` there and `bookend host join` here, or copy cluster.id \
                  and all .token files from its data directory to {data}"
             ))
         };
-        for member in roster.members().iter().filter(|member| !here.contains(member)) {
-            if self.state(member).await.is_ok() {
-                return Err(copy(member.ip));
-            }
+        let others = roster.members().iter().filter(|member| !here.contains(member));
+        if let Some((member, _)) = others.clone().zip(self.which_answer(others).await).find(|(_, answers)| *answers) {
+            return Err(copy(&member.host));
         }
         let env_cfg = fs::read_to_string(&self.env_cfg).map_err(failed_at(&self.env_cfg))?;
         for machine in self.other_machines(roster) {
@@ -90,7 +88,7 @@ impl Shop {
                 return Err(Fatal::Usage(format!(
                     "{} already has a shop with this env.cfg, in the user's {SHOPS}: copy cluster.id and all .token files from \
                      its data directory to {}, or remove that shop to start a new one",
-                    machine.ip,
+                    machine.host,
                     self.paths.root().display()
                 )));
             }
@@ -99,7 +97,7 @@ impl Shop {
             Some(first) if self.only_here && !here.contains(first) => Err(Fatal::Usage(format!(
                 "a new shop must be created on the machine that hosts {}, {}: run `bookend up` there first, then \
                  `bookend host invite` there and `bookend host join` here",
-                first.name, first.ip
+                first.name, first.host
             ))),
             _ => Ok(true),
         }
@@ -126,12 +124,9 @@ impl Shop {
     /// be running: some tiers need replicas on several machines. Returns `None` if a replica is not ready, else whether all
     /// are.
     pub(crate) async fn until_open(&self, roster: &Roster, started: &[Member]) -> Option<bool> {
-        let mut silent = Vec::new();
-        for member in roster.members().iter().filter(|member| !started.contains(member)) {
-            if self.state(member).await.is_err() {
-                silent.push(member);
-            }
-        }
+        let others = roster.members().iter().filter(|member| !started.contains(member));
+        let answers = others.clone().zip(self.which_answer(others).await);
+        let silent: Vec<&Member> = answers.filter(|(_, answers)| !answers).map(|(member, _)| member).collect();
         if silent.is_empty() {
             return self.until_ready(started, READY_WITHIN).await.then_some(true);
         }
@@ -145,7 +140,7 @@ impl Shop {
             }
         }
         for member in silent {
-            say_of(&member.name, format_args!("is not responding at {}", member.ip));
+            say_of(&member.name, format_args!("is not responding at {}", member.host));
         }
         say(
             "The shop is incomplete until all its machines are running. Run `bookend up` again, here or on each of them.",
@@ -157,7 +152,7 @@ impl Shop {
     pub(crate) async fn fetch_logs(&self, roster: &Roster, machines: &[Machine]) -> Vec<Fatal> {
         let fetch = async |machine: &Machine| {
             fs::create_dir_all(self.paths.logs()).map_err(failed_at(&self.paths.logs()))?;
-            for member in roster.members().iter().filter(|member| member.ip == machine.ip) {
+            for member in roster.members().iter().filter(|member| member.host == machine.host) {
                 let log = self.log_of(&member.name);
                 machine.fetch_log(member.name.as_str(), &log).await?;
             }
@@ -168,12 +163,12 @@ impl Shop {
 }
 
 /// Whether the text of an `env.cfg`, which may have mistakes, gives a replica an address that this machine does not have.
-pub(crate) fn names_other_machines(env_cfg: &str, own: Option<IpAddr>) -> bool {
+pub(crate) fn names_other_machines(env_cfg: &str, own: Option<&Host>) -> bool {
     let address = |line: &str| {
         let (_, value) = line.split('#').next()?.split_once("_ip=")?;
-        value.trim().trim_matches(['"', '\'']).parse::<IpAddr>().ok()
+        value.trim().trim_matches(['"', '\'']).parse::<Host>().ok()
     };
-    env_cfg.lines().filter_map(address).any(|ip| Some(ip) != own && !has_address(ip))
+    env_cfg.lines().filter_map(address).any(|host| Some(&host) != own && !host.is_here())
 }
 
 /// Returns the machines whose command succeeded, and prints the errors of the others.
@@ -199,7 +194,7 @@ pub(crate) fn warn_of_needed_machines(roster: &Roster) {
         let tiers: Vec<&str> = machine.stops.iter().map(|tier| tier.as_str()).collect();
         say(format_args!(
             "If {} fails, {lost}: no other machine has enough {} replicas.",
-            machine.ip,
+            machine.host,
             tiers.join(" and ")
         ));
     }

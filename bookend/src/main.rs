@@ -21,6 +21,7 @@ mod local_start;
 mod logs;
 mod machine_files;
 mod machines;
+mod names;
 mod offsite_copy;
 mod opener;
 mod opening_stock;

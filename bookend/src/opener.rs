@@ -7,12 +7,13 @@ use std::time::Duration;
 #[derive(Clone, Copy)]
 pub(crate) enum Opener {
     Up,
-    /// It may be a service, which has the same arguments at each boot, and can wait for PostgreSQL.
+    /// It may be a service, which has the same arguments at each boot, and can wait for PostgreSQL and for DNS.
     Run,
 }
 
 impl Opener {
-    pub(crate) fn postgres_timeout(self) -> Option<Duration> {
+    /// Returns how long it waits for what the start depends on.
+    pub(crate) fn start_timeout(self) -> Option<Duration> {
         match self {
             Self::Up => Some(READY_WITHIN),
             Self::Run => None,

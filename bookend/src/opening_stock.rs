@@ -1,6 +1,6 @@
 //! The opening stock: imported once, before the first replica of a new shop starts.
 
-use crate::out::say_of;
+use crate::out::{say, say_of};
 use crate::shop::{Shop, failed, failed_at};
 use cluster::{Member, Roster, Tier};
 use serve::command_line::Fatal;
@@ -12,6 +12,26 @@ impl Shop {
     /// The marker file that exists from the creation of the shop until its first catalog has the opening stock.
     pub(crate) fn unfinished_stock(&self) -> PathBuf {
         self.paths.root().join("opening-stock.unfinished")
+    }
+
+    /// `bookend create`. The secrets show that the shop exists: a catalog that has lost its volume must not get new stock.
+    pub(crate) fn create(&mut self, stock: Option<&Path>) -> Result<(), Fatal> {
+        if self.has_secrets() && !self.unfinished_stock().exists() {
+            say("The shop exists already.");
+            return Ok(());
+        }
+        self.reject_lost_data()?;
+        if !self.has_secrets() && !self.databases().is_empty() {
+            let directory = self.paths.secrets();
+            return Err(Fatal::Usage(format!(
+                "this shop has data, but its secrets are missing from {}. Copy cluster.id and all .token files there \
+                 from a backup",
+                directory.display()
+            )));
+        }
+        let roster = self.roster()?;
+        self.create_directories()?;
+        self.take_opening_stock(&roster, stock)
     }
 
     /// Gives the opening stock to the first catalog if no catalog or order replica has data.

@@ -14,7 +14,7 @@ mod site;
 use crate::out::{say, warn};
 use crate::shop::Shop;
 use clap::{Args, Subcommand};
-use cluster::{CertificateFiles, Roster, ShopUrl};
+use cluster::{CertificateFiles, Member, Roster, ShopUrl};
 use keepalived::{Interface, SharedAddress};
 use network::Network;
 use serve::command_line::Fatal;
@@ -65,8 +65,18 @@ pub(crate) struct KeepalivedArgs {
 /// Prints the configuration, and on stderr what else has to be set.
 pub(crate) fn print(shop: &Shop, proxy: Proxy) -> Result<(), Fatal> {
     let roster = shop.roster()?;
+    let is_unusable =
+        |member: &&Member| member.host.is_name() && member.host.addresses().iter().all(IpAddr::is_loopback);
+    if let Some(Member { host, .. }) = roster.members().iter().find(is_unusable).filter(|_| roster.spans_machines()) {
+        return Err(Fatal::Usage(format!(
+            "the name {host} has no address here that other machines can reach: correct your DNS or /etc/hosts"
+        )));
+    }
+    roster.trusted_proxies().look_up_names();
     // `--machine` replaces this machine, so that one machine can print the files of all.
-    let network = Network::new(&roster, |member| shop.address.map_or_else(|| member.is_here(), |ip| ip == member.ip));
+    let network = Network::new(&roster, |member| {
+        shop.address.as_ref().map_or_else(|| member.is_here(), |host| *host == member.host)
+    });
     let (config, hints) = match proxy {
         Proxy::Caddy(arguments) => {
             let site = site(arguments, &roster, &network)?;
@@ -116,7 +126,11 @@ fn absolute_paths(files: &CertificateFiles) -> Result<CertificatePaths, Fatal> {
 fn site_hints(shop: &Shop, roster: &Roster, site: &Site, network: &Network) -> Vec<String> {
     let shop_url = shop.public_url(roster).filter(|_| roster.acme().is_none());
     let hints = [
-        hints::trusted_proxies(network, shop.address, roster.trusted_proxies()),
+        hints::trusted_proxies(
+            network,
+            shop.address.as_ref().and_then(|host| host.addresses().first().copied()),
+            roster.trusted_proxies(),
+        ),
         hints::shop_url(&site.url, shop_url.as_ref()),
         hints::certificate(site),
     ];

@@ -1,18 +1,23 @@
 //! Reads the states of replicas from `/readyz`.
 
 use crate::out::{say, warn};
-use crate::shop::{Shop, TIMEOUT};
+use crate::shop::Shop;
 use cluster::{Member, Roster, Secrets, Tier};
+use domain::timeouts;
 use futures::future::join_all;
 use serde_json::Value;
 use serve::Caller;
 use serve::health::Ready;
 use std::fs;
+use std::sync::PoisonError;
 use std::time::{Duration, Instant};
 use wire::readiness::JournalDetail;
 
 /// Maximum time until all replicas are ready.
 pub(crate) const READY_WITHIN: Duration = Duration::from_secs(30);
+
+/// Timeout for a replica that hasn't answered the previous request.
+const RETRY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Interval for polling a replica that is starting.
 const POLL: Duration = Duration::from_millis(50);
@@ -28,22 +33,42 @@ impl Shop {
     /// A message if the replica does not answer, or another program answers at its address.
     pub(crate) async fn state(&self, member: &Member) -> Result<Ready, String> {
         let url = member.url();
-        let answer =
-            self.http.get(format!("{url}/readyz")).send().await.map_err(|_| format!("no response from {url}"))?;
+        let silence = |_| match member.host.addresses().as_slice() {
+            [] => format!("the name {} has no address", member.host),
+            _ => format!("no response from {url}"),
+        };
+        let answer = self.request_state(member).await.map_err(silence)?;
         let status = answer.status();
         let body: Value = answer.json().await.unwrap_or_default();
         if body["ready"].is_boolean() && body["replica"].is_null() {
-            let private = async { Ready::fetch(&self.caller(&self.roster().ok()?, member)?, member, TIMEOUT).await };
+            let private =
+                async { Ready::fetch(&self.new_caller(member, !member.is_here())?, member, timeouts::REQUEST).await };
             return private.await.ok_or_else(|| format!("the frontend at {url} does not accept this shop's secrets"));
         }
         serde_json::from_value(body)
             .map_err(|_| format!("another program is responding at {url}, with status {status}"))
     }
 
+    /// A command asks each replica several times, but waits the whole timeout only once.
+    async fn request_state(&self, member: &Member) -> reqwest::Result<reqwest::Response> {
+        let silent = || self.silent.lock().unwrap_or_else(PoisonError::into_inner);
+        let was_silent = silent().remove(&member.name);
+        let timeout = if was_silent { RETRY_TIMEOUT } else { timeouts::REQUEST };
+        let answer = self.http.get(format!("{}/readyz", member.url())).timeout(timeout).send().await;
+        if answer.as_ref().is_err_and(reqwest::Error::is_timeout) {
+            silent().insert(member.name.clone());
+        }
+        answer
+    }
+
     /// Returns a client with the rights of a replica, if this machine has the secrets.
     pub(crate) fn caller(&self, roster: &Roster, member: &Member) -> Option<Caller> {
+        self.new_caller(member, roster.spans_machines())
+    }
+
+    fn new_caller(&self, member: &Member, encrypt: bool) -> Option<Caller> {
         let secrets = self.has_secrets().then(|| Secrets::open(self.paths.root()))?.ok()?;
-        Some(Caller::new(&Secrets { encrypt: roster.spans_machines(), ..secrets }, &member.name))
+        Some(Caller::new(&Secrets { encrypt, ..secrets }, &member.name))
     }
 
     /// Returns why a replica does not accept requests; `None` when it does.

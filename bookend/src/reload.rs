@@ -61,7 +61,7 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
         machine.bookend(&["__start"]).await?;
     }
     let is_reached =
-        |member: &&Member| shop.is_on_this_machine(member) || others.iter().any(|machine| machine.ip == member.ip);
+        |member: &&Member| shop.is_on_this_machine(member) || others.iter().any(|machine| machine.host == member.host);
     let started: Vec<Member> = roster.members().iter().filter(is_reached).cloned().collect();
     if shop.until_open(&roster, &started).await.is_none() {
         return Err(Fatal::Failed("not all replicas are ready: see the errors above".into()));

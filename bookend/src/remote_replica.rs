@@ -10,7 +10,6 @@ use serve::command_line::{self, Fatal, ShopArgs};
 use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind};
-use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -65,7 +64,7 @@ pub(crate) fn run_or(tier: fn(Vec<OsString>) -> ExitCode, mut arguments: Vec<OsS
 
 /// Returns the other machine that has the files of a replica.
 fn other_machine(arguments: &ShopArgs, name: &ReplicaName) -> Option<Machine> {
-    let address: Option<IpAddr> = std::env::var("MACHINE_IP").ok().and_then(|ip| ip.parse().ok());
+    let address = std::env::var("MACHINE_IP").ok().and_then(|ip| ip.parse().ok());
     let shop = Shop::new(arguments, address, false).ok()?;
     shop.roster().ok().filter(|roster| roster.store().is_none())?;
     // Its data is here in a volume that containers share, in a copy of the shop, and on a machine with a translated address.
@@ -98,9 +97,9 @@ async fn back_up(machine: &Machine, name: &ReplicaName, directory: &Path) -> Res
     draft.as_file().sync_all().map_err(error)?;
     draft.persist_noclobber(&file).map_err(|failure| error(failure.error))?;
     File::open(directory).and_then(|directory| directory.sync_all()).map_err(error)?;
-    let (ip, file) = (machine.ip, file.display());
+    let (host, file) = (&machine.host, file.display());
     say(format_args!(
-        "Backup of {name} on {ip} saved to {file} and verified. A replica restored from it starts with a new identity."
+        "Backup of {name} on {host} saved to {file} and verified. A replica restored from it starts with a new identity."
     ));
     say(
         "Keep cluster.id and all .token files from the data directory with the backup: it can't be restored without them.",

@@ -290,9 +290,9 @@ pub(crate) async fn replace_data(
     let header = check_backup(&path)?;
     let input = Input::from_backup(&path, PrivateKeys::default())?;
     let targets = Targets::choose(&shop, &shop.roster()?)?;
-    let lines = fs::read_to_string(shop.paths.root().join(Restore::FILE)).unwrap_or_default();
+    let lines = fs::read_to_string(shop.paths.secrets().join(Restore::FILE)).unwrap_or_default();
     let lines = with_restore(&lines, lost_from_ms.unwrap_or(header.at_ms));
-    cluster::write_secret(shop.paths.root(), Restore::FILE, &lines).map_err(failed)?;
+    cluster::write_secret(&shop.paths.secrets(), Restore::FILE, &lines).map_err(failed)?;
     let loaded = blocking(move || targets.load(&shop, &input, &later)).await?;
     for (title, copies) in loaded.catalog.shortfalls {
         warn(format_args!(

@@ -1,7 +1,7 @@
 //! The sample client of `./runme.sh`. It shows the cache, round robin and propagation, by the shop's real answers.
 
 use crate::out::{say, warn};
-use crate::shop::{Shop, TIMEOUT};
+use crate::shop::Shop;
 use cluster::{Member, Roster, Tier};
 use public_api::classic::{Bought, Item, Items};
 use reqwest::Method;
@@ -149,7 +149,8 @@ impl SampleClient<'_> {
 
     async fn ask_catalog(&self, catalog: &Member, path: &str) -> Result<Vec<Item>, Failure> {
         let caller = self.shop.caller(self.roster, catalog).ok_or("the shop's secrets can't be read")?;
-        let books: Items = caller.get(catalog, path, TIMEOUT).await.map_err(|error| error.to_string())?;
+        let books: Items =
+            caller.get(catalog, path, domain::timeouts::REQUEST).await.map_err(|error| error.to_string())?;
         Ok(books.item)
     }
 }

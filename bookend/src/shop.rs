@@ -2,20 +2,18 @@
 
 use crate::environment::Variables;
 use crate::out::say_of;
-use cluster::{Paths, ReplicaName, Roster, Tier};
+use cluster::{Host, Member, Paths, ReplicaName, Roster, Tier};
+use domain::timeouts;
+use futures::future::join_all;
 use launch::{ALONE, Program, RunDir, RunLock, SUPERVISE};
 use serve::command_line::{Fatal, ShopArgs};
+use std::collections::BTreeSet;
 use std::fs::{self, OpenOptions};
-use std::net::{IpAddr, UdpSocket};
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::sync::{Arc, Mutex};
 
-/// A replica on this machine accepts a connection within this time.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
-/// Maximum time for an answer of a replica.
-pub(crate) const TIMEOUT: Duration = Duration::from_secs(2);
 /// The variable that sends a frontend's payments to a simulation of Stripe.
 const STRIPE_API_URL: &str = "STRIPE_API_URL";
 
@@ -27,8 +25,10 @@ pub(crate) struct Shop {
     pub(crate) run_dir: RunDir,
     pub(crate) program: Program,
     pub(crate) http: reqwest::Client,
+    /// The replicas that have let this command's latest request time out.
+    pub(crate) silent: Arc<Mutex<BTreeSet<ReplicaName>>>,
     /// The address of this machine in `env.cfg`, if no interface has it.
-    pub(crate) address: Option<IpAddr>,
+    pub(crate) address: Option<Host>,
     /// Whether the command acts on this machine only, although the shop has others.
     pub(crate) only_here: bool,
     /// The address of a simulation of Stripe on this machine.
@@ -39,20 +39,21 @@ pub(crate) struct Shop {
 
 impl Shop {
     /// The shop that the options or the environment name; its files need not exist.
-    pub(crate) fn new(arguments: &ShopArgs, address: Option<IpAddr>, only_here: bool) -> Result<Self, Fatal> {
+    pub(crate) fn new(arguments: &ShopArgs, address: Option<Host>, only_here: bool) -> Result<Self, Fatal> {
         let absolute = |path: &Path| {
             std::path::absolute(path).map_err(|error| Fatal::Usage(format!("{}: {error}", path.display())))
         };
         let data = absolute(&arguments.data)?;
         // The path tells the processes of two shops apart, so it must not depend on links.
         let paths = Paths::new(fs::canonicalize(&data).unwrap_or(data));
-        let http = web_client::plain().connect_timeout(CONNECT_TIMEOUT).timeout(TIMEOUT).build();
+        let http = web_client::plain().connect_timeout(timeouts::CONNECT).timeout(timeouts::REQUEST).build();
         Ok(Self {
             env_cfg: absolute(&arguments.env_cfg())?,
             run_dir: RunDir::new(&paths),
             paths,
             program: Program::current().map_err(failed)?,
             http: http.map_err(failed)?,
+            silent: Arc::default(),
             address,
             only_here,
             inherited: Variables::new(),
@@ -97,8 +98,8 @@ impl Shop {
     /// Like [`Self::lock`], but fails if any replica is running.
     pub(crate) async fn lock_closed(&self, roster: &Roster) -> Result<RunLock, Fatal> {
         let lock = self.lock()?;
-        for member in roster.members() {
-            if self.run_dir.is_running(&member.name) || self.state(member).await.is_ok() {
+        for (member, answers) in roster.members().iter().zip(self.which_answer(roster.members()).await) {
+            if self.run_dir.is_running(&member.name) || answers {
                 return Err(Fatal::Usage(format!(
                     "{} is running: close the shop first with `bookend down`",
                     member.name
@@ -106,6 +107,11 @@ impl Shop {
             }
         }
         Ok(lock)
+    }
+
+    /// Returns whether each of these replicas answers. They are asked together, because a machine that is off takes seconds.
+    pub(crate) async fn which_answer(&self, members: impl IntoIterator<Item = &Member>) -> Vec<bool> {
+        join_all(members.into_iter().map(async |member| self.state(member).await.is_ok())).await
     }
 
     /// Sets the environment by which a process finds this shop, and its simulation of Stripe if it has one.
@@ -154,10 +160,4 @@ pub(crate) fn failed(reason: impl ToString) -> Fatal {
 /// Converts the error of a file or directory.
 pub(crate) fn failed_at(path: &Path) -> impl Fn(std::io::Error) -> Fatal + '_ {
     move |error| failed(cluster::path_error(path, &error))
-}
-
-/// Whether an interface of this machine has this address.
-pub(crate) fn has_address(ip: IpAddr) -> bool {
-    // Binding works only for such an address. Nothing is sent.
-    UdpSocket::bind((ip, 0)).is_ok()
 }

@@ -11,11 +11,10 @@ use crate::environment::SETTINGS;
 use crate::out::say_of;
 use crate::shell::quoted;
 use crate::shop::{failed, failed_at};
-use cluster::{ClusterId, ReplicaName, Ssh};
+use cluster::{ClusterId, Host, ReplicaName, Ssh};
 use serve::command_line::Fatal;
 use std::fs::File;
 use std::io::{BufWriter, Write as _};
-use std::net::IpAddr;
 use std::path::Path;
 
 /// The directory of all shops, in the home of the user.
@@ -28,7 +27,7 @@ const NO_DATA: i32 = 4;
 /// Another machine of the shop.
 #[derive(Clone, Debug)]
 pub(crate) struct Machine {
-    pub(crate) ip: IpAddr,
+    pub(crate) host: Host,
     ssh: Ssh,
     /// The shop's directory, in the home of the user.
     directory: String,
@@ -43,20 +42,33 @@ pub(crate) enum ShopData {
 
 impl Machine {
     /// Creates the handle for a machine of the shop with this id. Without an id, only [`Self::has_shop_with_config`] is useful.
-    pub(crate) fn new(ip: IpAddr, ssh: Ssh, cluster: Option<ClusterId>) -> Self {
+    pub(crate) fn new(host: Host, ssh: Ssh, cluster: Option<ClusterId>) -> Self {
         let cluster = cluster.map_or_else(|| "new".to_owned(), |id| id.to_string()[..8].to_owned());
-        let directory = format!("{SHOPS}/{cluster}-{ip}");
-        Self { ip, ssh, directory }
+        let directory = format!("{SHOPS}/{cluster}-{host}");
+        Self { host, ssh, directory }
+    }
+
+    /// Returns a script that links the shop's directory to the one from when `env.cfg` had this machine's IP address instead of its
+    /// name. The data is there.
+    fn link_earlier_directory(&self) -> String {
+        let Some(prefix) = self.directory.strip_suffix(&self.host.to_string()).filter(|_| self.host.is_name()) else {
+            return String::new();
+        };
+        let link = |ip: &std::net::IpAddr| {
+            let (new, old) = (quoted(&self.directory), quoted(&format!("{prefix}{ip}")));
+            format!("[ -e {new} ] || [ ! -d {old} ] || ln -s \"$PWD\"/{old} {new}; ")
+        };
+        self.host.addresses().iter().map(link).collect::<Vec<_>>().concat()
     }
 
     /// The beginning of a script: it enters the shop's directory, and sets the environment of the program.
     fn enter(&self) -> String {
         let set = |name: &str| Some(format!(" {name}={}", quoted(&std::env::var(name).ok()?)));
         let settings: String = SETTINGS.into_iter().filter_map(set).collect();
-        let (directory, ip) = (quoted(&self.directory), self.ip);
+        let (directory, host) = (quoted(&self.directory), &self.host);
         format!(
-            "cd {directory} 2>/dev/null || {{ echo \"the replicas on {ip} are not started over SSH: run the command there, \
-             with --here\" >&2; exit 1; }}; export ENV_CFG=env.cfg DATA_DIR=data MACHINE_IP={ip}{settings}"
+            "cd {directory} 2>/dev/null || {{ echo \"the replicas on {host} are not started over SSH: run the command there, \
+             with --here\" >&2; exit 1; }}; export ENV_CFG=env.cfg DATA_DIR=data MACHINE_IP={host}{settings}"
         )
     }
 
@@ -81,7 +93,7 @@ impl Machine {
 
     async fn run_and_show(&self, script: &str) -> Result<(), Fatal> {
         let show = |line: &[u8]| {
-            say_of(self.ip, String::from_utf8_lossy(line).trim_end());
+            say_of(&self.host, String::from_utf8_lossy(line).trim_end());
             Ok(())
         };
         self.check(self.run_script(script, &[], show).await?)
@@ -90,7 +102,7 @@ impl Machine {
     fn check(&self, status: i32) -> Result<(), Fatal> {
         match status {
             0 => Ok(()),
-            _ => Err(Fatal::Failed(format!("the command failed on {}: see the error above", self.ip))),
+            _ => Err(Fatal::Failed(format!("the command failed on {}: see the error above", self.host))),
         }
     }
 

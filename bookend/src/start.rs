@@ -24,12 +24,11 @@ use crate::ssh::Machine;
 use crate::update::{self, UpdateArgs};
 use crate::{autostart, package, path_command};
 use clap::Args;
-use cluster::{Member, ReplicaName, Roster, Secrets, Tier};
+use cluster::{Host, Member, ReplicaName, Roster, Secrets, Tier};
 use futures::future::join_all;
 use serve::clock;
 use serve::command_line::Fatal;
 use std::fs;
-use std::net::IpAddr;
 use std::time::Instant;
 
 /// The options of `up` and `run`.
@@ -48,6 +47,7 @@ impl OpenArgs {
     pub(crate) async fn apply(&self, shop: &mut Shop, opener: Opener) -> Result<(), Fatal> {
         shop.adopt_template()?;
         shop.reject_lost_env_cfg()?;
+        shop.wait_for_names(opener).await?;
         update::before_start(shop, self.update, opener).await?;
         public_address::store(shop, &self.address).await
     }
@@ -58,7 +58,7 @@ pub(crate) struct Opening {
     /// The number of replicas that run.
     running: usize,
     /// The other machines that should have been started over SSH, and were not.
-    failed_machines: Vec<IpAddr>,
+    failed_machines: Vec<Host>,
 }
 
 /// Opens the shop, on all its machines, and prints its addresses.
@@ -91,7 +91,7 @@ pub(crate) async fn up(shop: &mut Shop, arguments: &OpenArgs) -> Result<(), Fata
     if failed_machines.is_empty() {
         return Ok(());
     }
-    let machines: Vec<String> = failed_machines.iter().map(IpAddr::to_string).collect();
+    let machines: Vec<String> = failed_machines.iter().map(Host::to_string).collect();
     Err(Fatal::Failed(format!(
         "{} did not start: see the error above. The other replicas are still running; run `bookend up` again to \
          start the rest",
@@ -139,7 +139,7 @@ async fn check(shop: &mut Shop, how: &Start, opener: Opener) -> Result<(Roster, 
     let roster = shop.roster()?;
     shop.create_directories()?;
     let here = shop.members_here(&roster)?;
-    wait_for_postgres(&roster, &here, opener.postgres_timeout()).await?;
+    wait_for_postgres(&roster, &here, opener.start_timeout()).await?;
 
     let may_need_opening_stock = shop.may_need_opening_stock(&roster, &here).await?;
     shop.check_data(&roster).await?;
@@ -187,8 +187,8 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result
     shop.wait_for_replaced_data(&roster).await;
     shop.warn_of_unfit_certificate(&roster);
     warn_of_needed_machines(&roster);
-    let mut failed_machines: Vec<IpAddr> = shop.other_machines(&roster).iter().map(|machine| machine.ip).collect();
-    failed_machines.retain(|ip| !started.iter().any(|member| member.ip == *ip));
+    let mut failed_machines: Vec<Host> = shop.other_machines(&roster).into_iter().map(|machine| machine.host).collect();
+    failed_machines.retain(|host| !started.iter().any(|member| member.host == *host));
     Ok(Opening { running: count, failed_machines })
 }
 
@@ -220,27 +220,29 @@ async fn start_others(
     }
     let mut stopped = Vec::new();
     for machine in shop.other_machines(roster) {
-        let members = roster.members().iter().filter(|member| member.ip == machine.ip && how.includes(member));
+        let members = roster.members().iter().filter(|member| member.host == machine.host && how.includes(member));
         // Concurrently: sequential requests would take long if a machine is off.
         let answers = join_all(members.map(|member| shop.state(member))).await;
         if !answers.iter().all(|answer| answer.as_ref().is_ok_and(|state| !shop.is_from_before_restore(state))) {
             stopped.push(machine);
         }
     }
-    let running =
-        |member: &Member| !shop.is_on_this_machine(member) && !stopped.iter().any(|machine| machine.ip == member.ip);
+    let running = |member: &Member| {
+        !shop.is_on_this_machine(member) && !stopped.iter().any(|machine| machine.host == member.host)
+    };
     let mut started: Vec<Member> = roster.members().iter().filter(|member| running(member)).cloned().collect();
     if stopped.is_empty() {
         return Ok(started);
     }
     // This creates the secrets of a new shop. The directory on the other machines is named after its id.
     Secrets::open(shop.paths.root()).map_err(|error| Fatal::Usage(error.to_string()))?;
-    let named = shop.other_machines(roster).into_iter().filter(|one| stopped.iter().any(|other| other.ip == one.ip));
+    let named =
+        shop.other_machines(roster).into_iter().filter(|one| stopped.iter().any(|other| other.host == one.host));
     let installed = shop.install(roster, named.collect(), may_need_opening_stock).await?;
-    let first = roster.in_tier(Tier::Catalog).next().map(|first| first.ip);
+    let first = roster.in_tier(Tier::Catalog).next().map(|first| &first.host);
     let start = async |machine: &Machine| {
         let mut arguments = vec!["__start", "--supervise", how.supervise.as_str()];
-        let stock = how.opening_stock.as_deref().filter(|_| may_need_opening_stock && Some(machine.ip) == first);
+        let stock = how.opening_stock.as_deref().filter(|_| may_need_opening_stock && Some(&machine.host) == first);
         let name = stock.and_then(|stock| stock.file_name()).map(|name| format!("stock-{}", name.to_string_lossy()));
         if let (Some(stock), Some(name)) = (stock, &name) {
             machine.copy(stock, name).await?;
@@ -254,10 +256,10 @@ async fn start_others(
     };
     let done = join_all(installed.iter().map(start)).await;
     let reached = reached(installed, done);
-    if may_need_opening_stock && reached.iter().any(|machine| Some(machine.ip) == first) {
+    if may_need_opening_stock && reached.iter().any(|machine| Some(&machine.host) == first) {
         shop.finish_stock()?;
     }
-    let is_started = |member: &&Member| reached.iter().any(|machine| machine.ip == member.ip);
+    let is_started = |member: &&Member| reached.iter().any(|machine| machine.host == member.host);
     started.extend(roster.members().iter().filter(is_started).cloned());
     Ok(started)
 }

@@ -17,7 +17,7 @@ impl Shop {
     }
 
     pub(crate) fn has_secrets(&self) -> bool {
-        self.paths.root().join("cluster.id").exists()
+        self.paths.has_secrets()
     }
 
     pub(crate) fn reject_unfinished_restore(&self) -> Result<(), Fatal> {

@@ -1,10 +1,12 @@
 //! `bookend status`: all replicas of `env.cfg` with their processes, and the alarms.
 
 use crate::handover::stand_in;
+use crate::https::warn_of_unserved_address;
 use crate::machines::warn_of_needed_machines;
 use crate::out::{say, warn};
 use crate::shop::Shop;
-use cluster::{Member, Tier};
+use cluster::{EnvCfgErrors, Member, Roster, Tier};
+use futures::future::join_all;
 use serve::command_line::Fatal;
 use serve::health::Ready;
 use std::process::ExitCode;
@@ -13,17 +15,15 @@ use std::time::Duration;
 /// Prints a line for each replica and each alarm. The exit status is 0 only if all are ready and there is no alarm. With `--here`,
 /// alarms do not count: it is the health check of containers, and a restart ends no alarm.
 pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode, Fatal> {
-    let roster = shop.roster()?;
-    let mut all_ready = true;
-    let mut ready = Vec::new();
-    let catalogs = shop.ready_catalogs(&roster).await;
-    say(format_args!("{:<10} {:<8} {:<28} {:<12} STATE", "NAME", "PID", "URL", "UPTIME"));
-    for member in roster.members().iter().filter(|member| !shop.only_here || shop.is_on_this_machine(member)) {
-        let (line, is_ready) = shop.describe(member, &catalogs).await;
-        say(line);
-        all_ready &= is_ready;
-        ready.extend(is_ready.then(|| member.clone()));
-    }
+    let roster = match Roster::load(&shop.env_cfg) {
+        Ok(roster) => roster,
+        Err(mistakes) => {
+            shop.show_replicas_despite(&mistakes).await;
+            return Err(Fatal::Usage(mistakes.to_string()));
+        }
+    };
+    roster.look_up_names();
+    let (ready, all_ready) = shop.show_replicas(roster.members(), &shop.ready_catalogs(&roster).await).await;
     warn_of_needed_machines(&roster);
     crate::other_version::mention_other_program(shop);
     if !all_ready && let Err(error) = shop.reject_lost_data().and_then(|()| serve::fence::check(&shop.paths)) {
@@ -34,11 +34,46 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
     shop.describe_offsite_copy(&roster).await;
     // The shop's own alarm comes only after `alarm_after`.
     let is_full = shop.warn_of_full_replicas(&roster, &ready).await;
-    let has_alarm = shop.print_alarms(&roster).await || is_full;
+    let is_unserved = !ready.is_empty() && warn_of_unserved_address(&roster);
+    let has_alarm = shop.print_alarms(&roster).await || is_full || is_unserved;
     Ok(if all_ready && (!has_alarm || ignore_alarms || shop.only_here) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 impl Shop {
+    /// Prints the table of replicas. Returns those that are ready, and whether all are.
+    async fn show_replicas(&self, members: &[Member], ready_catalogs: &[Ready]) -> (Vec<Member>, bool) {
+        let mut all_ready = true;
+        let mut ready = Vec::new();
+        say(format_args!("{:<10} {:<8} {:<28} {:<12} STATE", "NAME", "PID", "URL", "UPTIME"));
+        let shown = members.iter().filter(|member| !self.only_here || self.is_on_this_machine(member));
+        let lines = join_all(shown.clone().map(|member| self.describe(member, ready_catalogs))).await;
+        for (member, (line, is_ready)) in shown.zip(lines) {
+            say(line);
+            all_ready &= is_ready;
+            ready.extend(is_ready.then(|| member.clone()));
+        }
+        (ready, all_ready)
+    }
+
+    /// Prints what can be known without a correct `env.cfg`: the replicas that were started here, and those whose lines are right.
+    async fn show_replicas_despite(&self, mistakes: &EnvCfgErrors) {
+        let started = self.run_dir.replicas().into_iter().filter_map(|name| self.run_dir.started_member(&name));
+        let mut members: Vec<Member> = started.chain(mistakes.members().iter().cloned()).collect();
+        members.sort_by_key(|member| (Tier::START_ORDER.iter().position(|tier| *tier == member.tier), member.letter));
+        members.dedup_by(|later, first| later.name == first.name);
+        if members.is_empty() {
+            return;
+        }
+        let catalogs = members.iter().filter(|member| member.tier == Tier::Catalog).map(|member| self.state(member));
+        let catalogs: Vec<Ready> = join_all(catalogs).await.into_iter().flatten().filter(|state| state.ready).collect();
+        let (ready, _) = self.show_replicas(&members, &catalogs).await;
+        say(if ready.is_empty() && !self.is_running() {
+            "The shop is not running, and can't start until env.cfg is corrected."
+        } else {
+            "The shop is running with its earlier settings, but no replica can restart until env.cfg is corrected."
+        });
+    }
+
     async fn describe(&self, member: &Member, ready_catalogs: &[Ready]) -> (String, bool) {
         let (name, url) = (&member.name, member.url());
         let is_supervised = self.run_dir.supervisor(name).is_some();

@@ -47,7 +47,8 @@ async fn down_anywhere(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(),
         Err(mistakes) if shop.env_cfg.exists() && !shop.only_here => {
             warn(format_args!("Stopping only this machine's replicas: {mistakes}"));
             misses_machines = replica.is_none_or(|replica| !shop.run_dir.is_running(replica))
-                && fs::read_to_string(&shop.env_cfg).is_ok_and(|text| names_other_machines(&text, shop.address));
+                && fs::read_to_string(&shop.env_cfg)
+                    .is_ok_and(|text| names_other_machines(&text, shop.address.as_ref()));
             None
         }
         Err(_) => None,

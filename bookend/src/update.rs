@@ -77,7 +77,7 @@ async fn prepare(shop: &Shop, programs: &Programs, action: UpdateAction, opener:
         UpdateAction::Update { .. } => true,
     };
     let roster = shop.roster()?;
-    wait_for_postgres(&roster, &shop.members_here(&roster)?, opener.postgres_timeout()).await?;
+    wait_for_postgres(&roster, &shop.members_here(&roster)?, opener.start_timeout()).await?;
     if let Some(kept) = programs.other().filter(|_| is_update && roster.spans_machines() && !shop.only_here) {
         // A backup reads other machines through their replicas.
         succeed(kept.command(shop).arg("up").stdout(Stdio::null())).unwrap_or_else(warn);

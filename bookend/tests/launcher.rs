@@ -36,6 +36,33 @@ impl Drop for Folder {
     }
 }
 
+fn assert_status_survives_a_typing_mistake(folder: &Path) {
+    let file = folder.join("env.cfg");
+    let text = fs::read_to_string(&file).expect("it exists");
+    fs::write(&file, text.replace("catalogB_port", "catalogB_prot")).expect("written");
+    let Output { status, stdout, stderr } = bookend(folder).arg("status").output().expect("the program can be run");
+    fs::write(&file, text).expect("written");
+    let (table, error) = (String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
+    assert_eq!((status.code(), table.matches(" ready").count()), (Some(2), 8), "{table}");
+    assert!(table.contains("The shop is running") && error.contains("did you mean `catalogB_port`"), "{table}{error}");
+}
+
+#[test]
+fn a_shop_for_containers_gets_its_opening_stock_only_once() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let data = folder.path().join("data");
+    fs::create_dir_all(data.join("shared")).expect("created");
+    fs::write(folder.path().join("env.cfg"), include_str!("../../packaging/container/env.cfg")).expect("written");
+    fs::write(folder.path().join("stock.csv"), "sku,title,topic,price,units\nA1,Emma,novels,10,1\n").expect("written");
+    let create = || output_of(bookend(folder.path()).args(["create", "--stock", "stock.csv"]));
+    assert!(create().contains("opening stock"));
+    assert!(data.join("shared/cluster.token").exists() && !data.join("cluster.token").exists());
+
+    fs::remove_dir_all(data.join("catalogA")).expect("the catalog has data");
+    assert_eq!(create(), "The shop exists already.\n");
+    assert!(!data.join("catalogA").exists());
+}
+
 #[tokio::test]
 async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     let folder = Folder(tempfile::tempdir().expect("a folder"));
@@ -62,6 +89,7 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     assert_eq!(warnings.find(|line| !was_slow || is_about_start(line)), None);
     let last_line = output_of(bookend(folder.0.path()).args(["logs", "orderA", "-n", "1"]));
     assert_eq!(serde_json::from_str::<Value>(&last_line).expect(&last_line)["replica"], "orderA");
+    assert_status_survives_a_typing_mistake(folder.0.path());
     assert_other_folders_lead_to(&folder.0.path().canonicalize().expect("it exists"));
     output_of(bookend(folder.0.path()).args(["down"]));
     fs::write(folder.0.path().join("list.csv"), "sku,title,price\nE1,Emma,5\n").expect("written");

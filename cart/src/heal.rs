@@ -12,7 +12,6 @@ use crate::layout_status::LayoutError;
 use cluster::Member;
 use crdt::Object;
 use serve::{CallError, Caller, Fleet};
-use std::time::Duration;
 use wire::cart::{Key, Merge, Places};
 
 pub(crate) use compare::compare;
@@ -23,8 +22,6 @@ pub(crate) use layouts::{
 };
 pub(crate) use misplaced::move_misplaced_objects;
 
-/// Maximum time for another replica's answer.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum objects in one request.
 const PORTION: usize = 200;
 

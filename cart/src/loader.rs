@@ -57,7 +57,7 @@ impl CartLoader {
     /// Stores a first layout of the `loaded` replicas, and its change to all `members`. So the others count towards no quorum
     /// until they have their objects. Otherwise two empty replicas would answer that an account does not exist.
     pub fn found_layout(loaded: &[Self], members: &[Member]) -> Result<(), Fatal> {
-        let host = |member: &Member| (member.name.to_string(), member.ip.to_string());
+        let host = |member: &Member| (member.name.to_string(), member.host.to_string());
         let is_loaded = |member: &&Member| loaded.iter().any(|loader| loader.me.name == member.name);
         let first = Layout::first(members.iter().filter(is_loaded).map(host));
         let first = Layouts::first(first, loaded.iter().map(|loader| loader.me.birth.clone()).collect());

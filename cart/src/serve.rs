@@ -31,7 +31,7 @@ pub(crate) enum Origin {
 /// Serves until the process is told to stop. All accepted writes are on disk when it returns. Carts that have been empty for
 /// `forget_after` are deleted.
 pub(crate) async fn serve(
-    config: ReplicaConfig,
+    mut config: ReplicaConfig,
     origin: Origin,
     room: Option<SizeLimit>,
     forget_after: Duration,

@@ -6,16 +6,12 @@
 
 use crate::peers::Peers;
 use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
-use domain::{OrderId, Problem, ProblemKind};
+use domain::{OrderId, Problem, ProblemKind, timeouts};
 use std::time::Duration;
 use stock::command::Command;
 use tokio::time::{sleep, timeout};
 use wire::balance::BalanceStates;
 
-/// Maximum wait until all catalogs have an entry.
-const SPREAD_TIMEOUT: Duration = Duration::from_secs(2);
-/// Maximum wait for the push of an entry, before the peers are asked. One of them may have stopped meanwhile.
-const PUSH_WAIT: Duration = Duration::from_millis(300);
 /// Pause before the peers are asked again for an entry that a third catalog has to send them.
 const PAUSE: Duration = Duration::from_millis(20);
 
@@ -88,7 +84,8 @@ async fn spread_journals(peers: &Peers) -> Result<(), Problem> {
     };
     let spread = async {
         if let Some(me) = published.me {
-            peers.replica.wait_for_copies(&names(), me, published.seq(me), PUSH_WAIT).await;
+            // Then the peers are asked, because one of them may have stopped meanwhile.
+            peers.replica.wait_for_copies(&names(), me, published.seq(me), peers.links.copy_wait()).await;
         }
         while !have_all() {
             // Their answers also say what they have.
@@ -97,7 +94,9 @@ async fn spread_journals(peers: &Peers) -> Result<(), Problem> {
         }
         Ok::<(), Problem>(())
     };
-    timeout(SPREAD_TIMEOUT, spread).await.map_err(|_| unavailable("a catalog has not stored the latest changes"))??;
+    timeout(timeouts::REQUEST, spread)
+        .await
+        .map_err(|_| unavailable("a catalog has not stored the latest changes"))??;
     read_all_journals(peers).await
 }
 

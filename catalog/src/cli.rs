@@ -261,7 +261,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
         }
         Command::Roster { digest: false } => {
             for member in shop.roster()?.members() {
-                println!("{} {} {} {}", member.name, member.tier, member.ip, member.port);
+                println!("{} {} {} {}", member.name, member.tier, member.host, member.port);
             }
             Ok(())
         }

@@ -5,11 +5,11 @@
 use crate::followers::Follower;
 use cluster::Member;
 use domain::ItemState;
+use domain::timeouts;
 use serve::{Caller, Fleet};
 use std::time::Duration;
 use wire::paths;
 
-const REQUEST_TIMEOUT: Duration = Duration::from_millis(500);
 /// Maximum time that changes are kept for a frontend that is down. Its cached states are too old by then.
 const MAX_DOWNTIME: Duration = Duration::from_secs(1);
 /// Time between two requests. A popular title is reported twenty times a second, not for each batch.
@@ -32,7 +32,7 @@ pub(crate) async fn push_to_frontend(follower: Follower<ItemState>, frontend: Me
                 while !follower.take(MAX_BOOKS).is_empty() {}
                 break;
             }
-            let result: Result<(), _> = caller.post(&frontend, paths::PUSH_ITEMS, &news, REQUEST_TIMEOUT).await;
+            let result: Result<(), _> = caller.post(&frontend, paths::PUSH_ITEMS, &news, timeouts::REQUEST).await;
             if let Err(error) = result {
                 tracing::debug!(frontend = %frontend.name, %error, "can't push a change to a frontend");
             }

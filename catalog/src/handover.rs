@@ -19,6 +19,7 @@ pub(crate) use resume::{follow_handovers, keep_taking_back, take_back};
 use crate::peers::Peers;
 use crate::retirement::Retirements;
 use cluster::Member;
+use domain::timeouts::Patience;
 use domain::{Problem, ProblemKind};
 use futures::future::join_all;
 use journal::ActorId;
@@ -33,8 +34,6 @@ use wire::paths;
 
 /// Pause before a handover. When a machine shuts down, the other catalog gets its own signal within this time, and declines.
 const SIGNAL_SPREAD: Duration = Duration::from_millis(150);
-/// Timeout of a request to a peer, which has to catch up first.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long the announcement holds that the shop closes. The launcher may fail before it has stopped this catalog.
 const CLOSING_TIME: Duration = Duration::from_mins(1);
 
@@ -84,7 +83,7 @@ impl Handovers {
             }
         }
         // Asked again, the peers read the handover at once.
-        tokio::join!(self.ask_peers(), self.readiness.drain());
+        tokio::join!(self.ask_peers(), self.readiness.drain(self.peers.fleet.round_trip()));
     }
 
     async fn find_stand_in(&self) -> Option<(&Member, ActorId)> {
@@ -100,8 +99,10 @@ impl Handovers {
 
     async fn ask_peers(&self) -> Vec<(&Member, Result<Option<ActorId>, CallError>)> {
         let Peers { me, fleet, caller, .. } = &self.peers;
+        // The peer has to catch up first. A stop must end within ten seconds, and asks twice.
+        let timeout = Duration::from_secs(2) + fleet.round_trip() * 4;
         let ask = async |peer| {
-            let request = caller.post(peer, paths::STAND_IN, me.name.as_str(), REQUEST_TIMEOUT);
+            let request = caller.post(peer, paths::STAND_IN, me.name.as_str(), timeout);
             (peer, fleet.while_up(peer, request).await)
         };
         join_all(fleet.members().iter().map(ask)).await
@@ -137,7 +138,9 @@ pub(crate) async fn hand_back(peers: &Peers, request: &HandBack) -> Result<(), P
         let caught_up = peers.links.catch_up_with(peer).await;
         caught_up.map_err(|error| Problem::definite(503, ProblemKind::PeerUnavailable, error.to_string()))?;
         let began = Instant::now();
-        while peers.fleet.is_down(&peer.name) && began.elapsed() < REQUEST_TIMEOUT / 2 {
+        while peers.fleet.is_down(&peer.name)
+            && began.elapsed() < Patience::Request.with_round_trip(peers.fleet.round_trip())
+        {
             sleep(Duration::from_millis(5)).await;
         }
     }

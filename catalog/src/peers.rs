@@ -3,7 +3,7 @@
 use crate::handover::Duties;
 use crate::store::{CatalogTables, Store};
 use cluster::{Member, ReplicaName};
-use domain::{ItemId, ProblemKind};
+use domain::{ItemId, ProblemKind, timeouts};
 use futures::future::join_all;
 use journal::ActorId;
 use placement::home;
@@ -13,15 +13,10 @@ use serve::stand_in::CatalogRouter;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 use stock::TransferRequest;
 use stock::command::TransferAnswer;
 use wire::paths;
 
-/// Timeout of a request to a peer.
-const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
-/// Maximum wait until the peers have the entries of this replica.
-const PROPAGATION_WAIT: Duration = Duration::from_millis(500);
 /// A peer that lacks more entries than this is not waited for. It may have a full disk, and would hold up every batch of an import.
 const MAX_LAG: u64 = 10_000;
 
@@ -53,11 +48,10 @@ impl Peers {
         self.read_active_peers(|peer| async move { self.links.catch_up_with(peer).await.is_ok() }).await
     }
 
-    /// Like [`Self::read_all_journals`], for a customer who is waiting: a peer that is known to be down is not asked.
-    pub(crate) async fn read_all_journals_quickly(&self) -> Result<(), ReplicaName> {
-        let read = |peer| async move {
-            let catch_up = tokio::time::timeout(REQUEST_TIMEOUT, self.links.catch_up_with(peer));
-            !self.fleet.is_down(&peer.name) && catch_up.await.is_ok_and(|result| result.is_ok())
+    /// Like [`Self::read_all_journals`], for a customer who is waiting: a peer that is gone is not asked.
+    pub(crate) async fn read_all_journals_quickly<'a>(&'a self) -> Result<(), ReplicaName> {
+        let read = |peer: &'a Member| async move {
+            !self.fleet.is_gone(&peer.name) && self.links.catch_up_with(peer).await.is_ok()
         };
         self.read_active_peers(read).await
     }
@@ -85,13 +79,13 @@ impl Peers {
         }
     }
 
-    /// Returns the peer with this actor, unless it is down.
+    /// Returns the peer with this actor, unless it is absent.
     ///
     /// Only a peer itself knows its actor. It is asked if it has not reported it yet.
     pub(crate) async fn peer_by_actor(&self, actor: ActorId) -> Option<Member> {
-        let up = self.fleet.members().iter().filter(|peer| !self.fleet.is_down(&peer.name));
+        let up = self.fleet.members().iter().filter(|peer| !self.fleet.is_absent(&peer.name));
         for peer in up.clone().filter(|peer| self.replica.actor_of(peer.name.as_str()).is_none()) {
-            if let Err(error) = self.links.catch_up_with(peer).await {
+            if let Err(error) = self.links.catch_up_unless_silent(peer).await {
                 tracing::debug!(peer = %peer.name, %error, "can't get a peer's actor");
             }
         }
@@ -153,7 +147,7 @@ impl Peers {
         let keeps_up = |peer: &String| self.replica.held_by(peer, me) + MAX_LAG >= last;
         let peers: Vec<_> =
             self.links.ready_peers().iter().map(|peer| peer.name.to_string()).filter(keeps_up).collect();
-        self.replica.wait_for_copies(&peers, me, last, PROPAGATION_WAIT).await;
+        self.replica.wait_for_copies(&peers, me, last, self.links.copy_wait() * 2).await;
     }
 
     /// Asks a peer for units in one request, and reads the entries that transfer them.
@@ -180,14 +174,15 @@ impl Peers {
     /// Sends a POST request to a peer, and records whether it answers.
     ///
     /// # Errors
-    /// When it does not answer, or refuses.
+    /// When it refuses, or is absent.
     pub(crate) async fn post<B: Serialize + ?Sized, T: DeserializeOwned>(
         &self,
         to: &Member,
         path: &str,
         body: &B,
     ) -> Result<T, CallError> {
-        let answer = self.caller.post(to, path, body, REQUEST_TIMEOUT).await;
+        let absence = self.fleet.until_dispensable(&to.name, None, || self.fleet.is_absent(&to.name));
+        let answer = serve::fleet::abandon_when(to, absence, self.caller.post(to, path, body, timeouts::REQUEST)).await;
         if let Err(error) = &answer {
             self.fleet.failed(&to.name, error);
         }

@@ -18,7 +18,7 @@ mod steps;
 use crate::peers::Peers;
 use domain::message::StockRemark;
 use domain::sale::{CommittedSale, Purchase, Refused};
-use domain::{Cause, ItemId, OrderId, Problem, ProblemKind};
+use domain::{Cause, ItemId, OrderId, Problem, ProblemKind, timeouts};
 use futures::future::join_all;
 use journal::ActorId;
 use replica::WriteError;
@@ -97,7 +97,9 @@ impl Seller {
             step = match step {
                 PeerSaleStep::Decide => {
                     let decided = self.sell_here(peer_sale.purchase().clone()).await;
-                    peer_sale.decided(decided.unwrap_or_else(|refused| Err(NotSold::Refused(refused))), began.elapsed())
+                    // The caller's patience grows with the round trip too.
+                    let elapsed = began.elapsed().saturating_sub(timeouts::travel_time(self.peers.fleet.round_trip()));
+                    peer_sale.decided(decided.unwrap_or_else(|refused| Err(NotSold::Refused(refused))), elapsed)
                 }
                 PeerSaleStep::Ask { from, requests } => {
                     peer_sale.answered(from, &self.ask_holder(from, &requests).await)
@@ -122,16 +124,19 @@ impl Seller {
     /// error is the decision not to sell.
     async fn sell_here(&self, purchase: Purchase) -> Result<Result<CommittedSale, NotSold>, Refused> {
         let refuse = |error: WriteError| Refused::NotNow { status: error.problem().status, reason: error.to_string() };
-        self.peers.replica.execute(Command::Sell(purchase)).await.map(stock::command::Reply::sold).map_err(refuse)
+        let reply = self.peers.replica.execute_before(Command::Sell(purchase), serve::expiry::deadline()).await;
+        reply.map(stock::command::Reply::sold).map_err(refuse)
     }
 
     /// Forwards the sale to the replica of actor `holder`, then reads its journal, so that a repeated request here gets the
     /// same answer. The flag says whether the journal was read.
     async fn forward_sale(&self, purchase: &Purchase, holder: ActorId) -> (ForwardOutcome, bool) {
-        let Some(member) = self.peers.peer_by_actor(holder).await else { return (ForwardOutcome::Unsent, false) };
+        // If a silent peer got the sale, nobody could say what has become of it.
+        let member = self.peers.peer_by_actor(holder).await.filter(|member| !self.peers.fleet.is_down(&member.name));
+        let Some(member) = member else { return (ForwardOutcome::Unsent, false) };
         let sent: Result<Vec<Result<CommittedSale, Refused>>, _> =
             self.peers.post(&member, paths::SELL, &[purchase]).await;
-        let seen = self.peers.links.catch_up_with(&member).await.is_ok();
+        let seen = self.peers.links.catch_up_unless_silent(&member).await.is_ok();
         let sent = match sent {
             Ok(mut answers) => answers
                 .pop()

@@ -25,7 +25,7 @@ use std::time::Duration;
 use wire::readiness::CatalogDetail;
 
 /// Serves until the process is told to stop. All accepted requests are on disk when it returns.
-pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
+pub(crate) async fn serve(mut config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
     config.begin_serving()?;
     KIND.admit(&config)?;
     check_currency(&KIND.place(&config))?;
@@ -126,7 +126,7 @@ async fn return_to_service(
     loop {
         let mut answering = Vec::new();
         for peer in peers.fleet.members() {
-            if peers.links.catch_up_with(peer).await.is_ok() {
+            if peers.links.catch_up_unless_silent(peer).await.is_ok() {
                 answering.push(peer.clone());
             }
         }
@@ -160,7 +160,7 @@ fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
         let detail = CatalogDetail {
             journal: peers.links.detail(),
             handover: peers.handover_status(),
-            misses_peer: peers.active_peers().iter().any(|peer| peers.fleet.is_down(&peer.name)),
+            misses_peer: peers.active_peers().iter().any(|peer| peers.fleet.is_absent(&peer.name)),
             titles: Some(totals.titles()),
             search: finder.detail(),
             has_sale: finder.has_sale(),

@@ -75,7 +75,8 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
         command: Command::Serve(Serve { name, cache, currency, url, print_link, stripe_api_url, library_api_url }),
     } = cli;
     let currency = currency.filter(|sign| !sign.is_empty());
-    let replica = shop.config(Tier::Frontend, &name)?;
+    let mut replica = shop.config(Tier::Frontend, &name)?;
+    replica.begin_serving()?;
     let directory = replica.paths.replica_dir(&replica.member.name);
     let files = replica.roster.certificate().cloned();
     let certificate = files.map(|files| Certificate::open_with_copy(files, directory)).transpose();
@@ -95,6 +96,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
         is_public: replica.roster.url().is_some(),
         certificate: certificate.map(Arc::new),
         renewer,
+        public_ports: replica.roster.public_ports(),
         stripe_api,
         library_api_url,
     };

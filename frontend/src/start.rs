@@ -39,6 +39,7 @@ use web::{compression, headers, static_files};
 const BODY_BYTES: usize = 16 * 1024;
 /// Maximum wait for the other tiers at the start. Then the frontend accepts traffic without them.
 const MAX_STARTUP_WAIT: Duration = Duration::from_millis(500);
+const PROXY_LOOKUP_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The operator's settings.
 #[derive(Clone, Debug)]
@@ -53,6 +54,8 @@ pub struct Settings {
     /// The certificate for HTTPS, if the shop has one.
     pub certificate: Option<Arc<Certificate>>,
     pub renewer: Option<Renewer>,
+    /// The ports at which all frontends of this machine listen.
+    pub public_ports: Vec<u16>,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
     pub library_api_url: Option<isbn_lookup::SimulationUrl>,
@@ -63,7 +66,6 @@ pub struct Settings {
 /// # Errors
 /// If the frontend can't listen, or fails while running.
 pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf, prints_link: bool) -> Result<(), Fatal> {
-    replica.begin_serving()?;
     let ReplicaConfig { roster, secrets, member, paths } = replica;
     let members = |tier| roster.in_tier(tier).cloned().collect();
     let tiers = Tiers {
@@ -82,6 +84,9 @@ pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf, p
     let frontend = bind(member, secrets, tiers, settings, membership.as_ref().map(Membership::views))?;
     frontend.server.readiness().set_roster(&roster);
     frontend.server.readiness().watch_disk(DiskProbe::new(paths.root().to_owned()));
+    if roster.trusted_proxies().has_names() {
+        task::spawn(follow_proxies(roster.trusted_proxies().clone()));
+    }
     if prints_link {
         task::spawn(print_link(Arc::clone(&frontend.shop), url));
     }
@@ -90,6 +95,20 @@ pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf, p
         membership.close().await;
     }
     Ok(())
+}
+
+/// Keeps looking up the names of trusted proxies, because a container may come back with another address.
+async fn follow_proxies(proxies: TrustedProxies) {
+    let mut reported = Vec::new();
+    loop {
+        let proxies = proxies.clone();
+        let unknown = tokio::task::spawn_blocking(move || proxies.look_up_names()).await.unwrap_or_default();
+        for name in unknown.iter().filter(|name| !reported.contains(*name)) {
+            tracing::info!("waiting until {name}, a name in trusted_proxies, has an address");
+        }
+        reported = unknown;
+        tokio::time::sleep(PROXY_LOOKUP_INTERVAL).await;
+    }
 }
 
 /// Prints the link for the first administrator, once the cart replicas can tell that there is none.
@@ -167,7 +186,8 @@ pub fn bind(
     settings: Settings,
     listed: Option<watch::Receiver<View>>,
 ) -> Result<Frontend, ServeError> {
-    let Settings { cache, currency, url, certificate, is_public, renewer, stripe_api, library_api_url } = settings;
+    let Settings { cache, currency, url, certificate, is_public, renewer, public_ports, stripe_api, library_api_url } =
+        settings;
     let readiness = Readiness::new(&member.name);
     let members =
         [&tiers.frontends, &tiers.catalogs, &tiers.orders, &tiers.carts].into_iter().flatten().cloned().collect();
@@ -225,7 +245,6 @@ pub fn bind(
     let (shop_data, system_data) = (Data::from(Arc::clone(&shop)), Data::from(Arc::clone(&system)));
     let operations_data = Data::from(Arc::clone(&operations));
     let trusted_proxies = tiers.trusted_proxies;
-    let public_ports: Vec<u16> = renewer.iter().flat_map(|renewer| renewer.settings().ports()).collect();
     let renewal = renewer.clone().map(Renewer::keep_renewing);
     let addresses_data = shared_addresses.clone();
     let configure = move |config: &mut ServiceConfig| {

@@ -13,26 +13,20 @@
 
 use cluster::{Member, ReplicaName};
 use domain::sale::{CommittedSale, Purchase, Refused};
+use domain::timeouts::{self, Patience};
 use domain::{OrderId, Problem, ProblemKind, RecordedSale};
 use order_rules::Pace;
 use order_rules::selling::{Selling, SellingStep, Wait};
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serde::Serialize;
+use serve::fleet::abandon_when;
 use serve::stand_in::CatalogRouter;
-use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
+use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, expiry};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 use wire::paths;
-
-/// Timeout of a quick sale, which takes the catalog one commit.
-const QUICK_TIMEOUT: Duration = Duration::from_secs(1);
-/// Time after which a quick sale stops waiting for a catalog that is marked down, so that it can sell elsewhere within a
-/// second. It can't be much shorter, because a busy catalog also misses probes.
-const DOWN_TIMEOUT: Duration = Duration::from_millis(600);
-/// Timeout of a patient sale, for which the catalog may fetch units from its peers.
-const PATIENT_TIMEOUT: Duration = Duration::from_millis(2200);
 
 /// The catalog replicas. Cheap to clone.
 #[derive(Clone)]
@@ -48,7 +42,7 @@ pub(crate) struct Catalogs {
 
 impl Catalogs {
     pub(crate) fn new(caller: Caller, members: Vec<Member>, homes: Homes) -> Self {
-        let limits = BatchLimits { deadline: QUICK_TIMEOUT, ..BatchLimits::default() };
+        let limits = BatchLimits { deadline: timeouts::PURCHASE, ..BatchLimits::default() };
         let queue = |member: &Member| {
             (member.name.clone(), BatchQueue::new(caller.clone(), member.clone(), paths::SELL, limits))
         };
@@ -90,7 +84,7 @@ impl Catalogs {
         while requests.has_unanswered() && matches!(sold, Err(Refused::Short { .. })) {
             let silent = self.ranked(purchase, &requests).into_iter().find(|catalog| requests.is_silent(&catalog.name));
             let Some(catalog) = silent else { break };
-            match self.ask(&catalog, purchase, pace, Instant::now(), &mut requests).await {
+            match self.ask(&catalog, purchase, pace, &[], &mut requests).await {
                 Ok(answer @ (Ok(_) | Err(Refused::Short { .. } | Refused::NeedsPatience { .. }))) => sold = answer,
                 _ => break,
             }
@@ -113,18 +107,17 @@ impl Catalogs {
         let (mut selling, mut step) = Selling::begin(pace, self.ranked(purchase, requests));
         loop {
             step = match step {
-                SellingStep::Ask(catalog) => match self.ask(&catalog, purchase, pace, began, requests).await {
-                    Ok(answer) => selling.answered(answer, began.elapsed()),
-                    Err(error) => {
-                        // Report an outage only once. Another report would invalidate the probe in progress, and delay
-                        // the catalog's return.
-                        if !self.fleet.is_down(&catalog.name) {
-                            self.fleet.failed(&catalog.name, &error);
+                SellingStep::Ask(_) if expiry::has_passed() => selling.give_up(),
+                SellingStep::Ask(catalog) => {
+                    let alternatives: Vec<_> = selling.alternatives().collect();
+                    match self.ask(&catalog, purchase, pace, &alternatives, requests).await {
+                        Ok(answer) => selling.answered(answer, began.elapsed()),
+                        Err(error) => {
+                            self.report_failure(&catalog, &error);
+                            selling.unanswered(error.definite(), error.to_string(), began.elapsed())
                         }
-                        tracing::info!(catalog = %catalog.name, %error, "a catalog replica did not respond; trying the next one");
-                        selling.unanswered(error.definite(), error.to_string(), began.elapsed())
                     }
-                },
+                }
                 SellingStep::Wait(wait) => match self.wait(&wait).await {
                     Some(came) => selling.waited(came, self.ranked(purchase, requests), began.elapsed()),
                     None => selling.give_up(),
@@ -132,6 +125,14 @@ impl Catalogs {
                 SellingStep::Done(sold) => return sold,
             };
         }
+    }
+
+    fn report_failure(&self, catalog: &Member, error: &CallError) {
+        // Report an outage only once. Another report would invalidate the probe in progress, and delay the catalog's return.
+        if !self.fleet.is_down(&catalog.name) {
+            self.fleet.failed(&catalog.name, error);
+        }
+        tracing::info!(catalog = %catalog.name, %error, "a catalog replica did not respond; trying the next one");
     }
 
     /// Advances an order: asks one catalog after the other, until one decides.
@@ -150,7 +151,7 @@ impl Catalogs {
         );
         let mut failure = None;
         for catalog in self.fleet.ready() {
-            match self.caller.post(&catalog, path, request, PATIENT_TIMEOUT).await {
+            match self.caller.post(&catalog, path, request, timeouts::REQUEST).await {
                 Ok(recorded) => return Ok(recorded),
                 Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::DecidedElsewhere => {
                     let detail = format!("{}; it is not responding, so try again when it is up", problem.detail);
@@ -177,26 +178,24 @@ impl Catalogs {
     }
 
     /// Sends the purchase to one catalog. The outer error is a failed call, and the inner error is the catalog's
-    /// refusal.
+    /// refusal. A slow catalog is only given up if one of the `alternatives` is ready.
     async fn ask(
         &self,
         catalog: &Member,
         purchase: &Purchase,
         pace: Pace,
-        began: Instant,
+        alternatives: &[&Member],
         requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Result<CommittedSale, Refused>, CallError> {
         requests.record_request(catalog.name.clone());
         let purchase = Purchase { repeated: false, ..purchase.clone() };
-        let give_up = async {
-            tokio::time::sleep(DOWN_TIMEOUT.saturating_sub(began.elapsed())).await;
-            self.fleet.until_down(&catalog.name).await;
-        };
-        let answer = match (pace, self.queues.get(&catalog.name)) {
-            (Pace::Quick, Some(queue)) if self.queues.len() > 1 => queue.ask_until(purchase, give_up).await,
-            // With a single catalog there is no other to ask, so it gets the whole timeout.
-            (Pace::Quick, Some(queue)) => queue.ask(purchase).await,
-            _ => self.caller.post(catalog, paths::SELL_PATIENTLY, &purchase, PATIENT_TIMEOUT).await,
+        let has_better_choice = || alternatives.iter().any(|other| self.fleet.is_ready(&other.name));
+        let give_up = |patience| self.fleet.until_dispensable(&catalog.name, Some(patience), has_better_choice);
+        let answer = if let (Pace::Quick, Some(queue)) = (pace, self.queues.get(&catalog.name)) {
+            queue.ask_until(purchase, give_up(Patience::Request)).await
+        } else {
+            let call = self.caller.post(catalog, paths::SELL_PATIENTLY, &purchase, timeouts::PURCHASE);
+            abandon_when(catalog, give_up(Patience::PatientSale), call).await
         };
         match &answer {
             Ok(answer) => requests.answered(answer),
@@ -213,7 +212,7 @@ impl Catalogs {
                 let holder: ReplicaName = holder.parse().ok()?;
                 self.fleet.until_ready(&holder, wait.time_for_restart(self.fleet.downtime(&holder))).await
             }
-            None => self.fleet.until_any_ready(wait.most).await,
+            None => self.fleet.until_any_ready(wait.most).await || self.fleet.has_slow_member(),
         };
         if came {
             tokio::time::sleep(wait.pause).await;
@@ -229,31 +228,31 @@ mod tests {
     use domain::sale::Basket;
     use domain::{Buyer, ItemId, Quantity};
     use std::net::TcpListener;
+    use std::time::Duration;
 
     /// A catalog that accepts connections, but never answers.
     fn hanging_catalog(name: &str) -> (Member, TcpListener) {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
         let address = listener.local_addr().expect("its address");
         let name: ReplicaName = name.parse().expect("a name");
-        (Member { tier: name.tier(), letter: name.letter(), name, ip: address.ip(), port: address.port() }, listener)
+        (
+            Member { tier: name.tier(), letter: name.letter(), name, host: address.ip().into(), port: address.port() },
+            listener,
+        )
     }
 
     #[tokio::test]
-    async fn a_sale_leaves_hanging_catalogs_before_its_calls_time_out() {
+    async fn a_sale_waits_for_hanging_catalogs_until_its_deadline() {
         let directory = tempfile::tempdir().expect("a directory");
         let secrets = Secrets::open(directory.path()).expect("new secrets");
         let caller = Caller::new(&secrets, &"orderA".parse().expect("a name"));
         let (members, _listeners): (Vec<_>, Vec<_>) = ["catalogA", "catalogB"].into_iter().map(hanging_catalog).unzip();
-        let mut catalogs = Catalogs::new(caller.clone(), members.clone(), Homes::Spread);
-        let limits = BatchLimits { deadline: Duration::from_hours(1), ..BatchLimits::default() };
-        for member in members {
-            catalogs.queues.insert(member.name.clone(), BatchQueue::new(caller.clone(), member, paths::SELL, limits));
-        }
-
+        let catalogs = Catalogs::new(caller, members, Homes::Spread);
         let basket = Basket::single(ItemId(1), Quantity::ONE);
         let purchase = Purchase::new(OrderId(uuid::Uuid::from_u128(1)), Buyer::default(), basket);
-        let sold = tokio::time::timeout(Duration::from_secs(30), catalogs.sell(&purchase, Pace::Quick)).await;
-        assert!(matches!(sold, Ok(Err(Refused::Unsure { .. }))), "{sold:?}");
-        assert!(catalogs.started.elapsed() >= DOWN_TIMEOUT, "a busy catalog gets its time");
+        let deadline = Instant::now() + Duration::from_millis(2500);
+        let sold = expiry::with_deadline(deadline, catalogs.sell(&purchase, Pace::Quick)).await;
+        assert!(matches!(sold, Err(Refused::Unsure { .. })), "{sold:?}");
+        assert!(Instant::now() >= deadline, "a busy catalog gets its time");
     }
 }

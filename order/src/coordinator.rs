@@ -26,11 +26,7 @@ use order_rules::{Command, Pace, PurchaseStep, StoredOrder, purchase_step};
 use replica::{Links, ReadError, Replica, WriteError};
 use serve::KeyedLock;
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{Duration, Instant};
-
-/// How long a purchase waits for the peers to store a copy. It then succeeds anyway, so that a slow peer can't stop
-/// sales. The receipt says how many copies exist.
-const REPLICATION_WAIT: Duration = Duration::from_millis(250);
+use std::time::Instant;
 
 /// Coordinates purchases and the later steps of an order: a catalog decides, and this replica stores and replicates the
 /// result. Cheap to clone.
@@ -144,7 +140,7 @@ impl Coordinator {
     /// Stores a customer's details here and at the peers. Only the local write has to succeed.
     async fn store_customer(&self, customer: &SealedCustomer) -> Result<(), Refused> {
         let peers = self.links.keeping_up();
-        let copies = self.customer_copies.send(customer, &peers, REPLICATION_WAIT);
+        let copies = self.customer_copies.send(customer, &peers, self.links.copy_wait());
         let (stored, ()) = tokio::join!(self.replica.execute(Command::Keep(customer.clone())), copies);
         self.full_disk.note(&stored, Instant::now());
         stored.map(drop).map_err(|error| Refused::NotNow { status: error.problem().status, reason: error.to_string() })
@@ -155,7 +151,7 @@ impl Coordinator {
     pub(crate) async fn wait_for_last_change(&self, stored: &StoredOrder) {
         let me = self.replica.published().me;
         if let Some((actor, seq)) = stored.placed.iter().rfind(|(actor, _)| Some(*actor) == me) {
-            self.replica.wait_for_copies(&self.links.keeping_up(), *actor, *seq, REPLICATION_WAIT).await;
+            self.replica.wait_for_copies(&self.links.keeping_up(), *actor, *seq, self.links.copy_wait()).await;
         }
     }
 
@@ -259,7 +255,7 @@ impl Coordinator {
         if let Some((actor, seq)) = stored.placed.iter().find(|(actor, _)| Some(*actor) == me) {
             let others: Vec<_> = peers.into_iter().filter(|peer| !self.peer_has_order(peer, &stored)).collect();
             if !others.is_empty() {
-                self.replica.wait_for_copies(&others, *actor, *seq, REPLICATION_WAIT).await;
+                self.replica.wait_for_copies(&others, *actor, *seq, self.links.copy_wait()).await;
             }
         }
         let (copies, state) = self.copies(&stored);

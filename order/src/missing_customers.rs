@@ -4,6 +4,7 @@
 
 use crate::coordinator::Coordinator;
 use domain::customer::{CustomerId, SealedCustomer};
+use domain::timeouts;
 use order_rules::Command;
 use std::time::{Duration, Instant};
 use wire::paths;
@@ -16,8 +17,6 @@ const INTERVAL: Duration = Duration::from_secs(1);
 const CLEANING_INTERVAL: Duration = Duration::from_hours(1);
 /// Time from the start to the first deletion. A replica that was away learns of its orders first: it may have their only customers.
 const FIRST_CLEANING: Duration = Duration::from_mins(5);
-/// Maximum time for a peer to answer.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Fetches missing data, and deletes what no order needs, as long as the replica runs.
 pub(crate) async fn keep_fetching(coordinator: Coordinator) {
@@ -58,7 +57,7 @@ async fn fetch(coordinator: &Coordinator) -> Result<(), String> {
 
 async fn ask_peers(coordinator: &Coordinator, id: CustomerId) -> Option<Vec<u8>> {
     for peer in coordinator.links.ready_peers() {
-        let answer = coordinator.catalogs.caller().get_bytes(&peer, &paths::customer(id), REQUEST_TIMEOUT).await;
+        let answer = coordinator.catalogs.caller().get_bytes(&peer, &paths::customer(id), timeouts::REQUEST).await;
         match answer {
             Ok(sealed) => return Some(sealed),
             Err(error) => tracing::debug!(%id, %error, "can't fetch a customer's data from a peer"),

@@ -8,6 +8,7 @@ use crate::coordinator::Coordinator;
 use cluster::{Member, ReplicaName};
 use domain::RecordedSale;
 use domain::sale::ListedSale;
+use domain::timeouts;
 use journal::ActorId;
 use order_rules::Command;
 use order_rules::comparison::{Comparison, is_complete, missing};
@@ -16,7 +17,6 @@ use serve::CallError;
 use std::time::Duration;
 use wire::paths;
 
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time between two rounds.
 const EVERY: Duration = Duration::from_secs(1);
 /// Maximum sales per request.
@@ -43,7 +43,7 @@ async fn compare_and_list_sales(
     catalog: &Member,
 ) -> Result<(), CallError> {
     let caller = coordinator.catalogs.caller();
-    let heads: HeadsReport = caller.get(catalog, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;
+    let heads: HeadsReport = caller.get(catalog, paths::JOURNAL_HEADS, timeouts::REQUEST).await?;
     coordinator.closed_actors.apply_retirements(&heads.held.retired).await;
     for (actor, head) in heads.held.heads {
         let listed = comparison.due(&catalog.name, actor);
@@ -51,7 +51,7 @@ async fn compare_and_list_sales(
         compare(comparison, coordinator, catalog, (actor, retired), &listed).await?;
         if let Some(after) = comparison.list_after(actor, head.seq) {
             let path = format!("{}?actor={actor}&after={after}", paths::SALES);
-            comparison.list(&catalog.name, actor, caller.get(catalog, &path, REQUEST_TIMEOUT).await?);
+            comparison.list(&catalog.name, actor, caller.get(catalog, &path, timeouts::REQUEST).await?);
         }
     }
     Ok(())
@@ -70,7 +70,7 @@ async fn compare(
     let Ok(seen) = coordinator.store.sales_between(actor, first, last).await else { return Ok(()) };
     for orders in missing(listed, &seen).chunks(MAX) {
         let sales: Vec<RecordedSale> =
-            coordinator.catalogs.caller().post(catalog, paths::READ_SALES, orders, REQUEST_TIMEOUT).await?;
+            coordinator.catalogs.caller().post(catalog, paths::READ_SALES, orders, timeouts::REQUEST).await?;
         let complete = is_complete(orders, &sales);
         let placed = sales.into_iter().map(|recorded| coordinator.store_order(recorded, false));
         let placed = futures::future::join_all(placed).await;

@@ -23,7 +23,7 @@ use wire::readiness::OrderDetail;
 const PEER_STARTUP_WAIT: Duration = Duration::from_millis(400);
 
 /// Serves until the process is told to stop. All accepted requests are on disk when it returns.
-pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
+pub(crate) async fn serve(mut config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
     config.begin_serving()?;
     KIND.admit(&config)?;
     let setup = Setup::new(&config, JOURNALLED, room);
@@ -43,7 +43,8 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let links =
         Links::start(replica.clone(), caller.clone(), Fleet::watch(caller.clone(), peers.clone()), JOURNALLED.pushes);
     let customer_copies = CustomerCopies::new(&caller, &peers);
-    let coordinator = Coordinator::new(replica.clone(), links, Catalogs::new(caller, catalogs, homes), customer_copies);
+    let coordinator =
+        Coordinator::new(replica.clone(), links, Catalogs::new(caller.clone(), catalogs, homes), customer_copies);
     let app = AppState::new(coordinator.clone(), Events::new(coordinator.clone(), &member.name), &secrets);
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;
@@ -55,7 +56,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let rolling = task::spawn(roll_forward(coordinator));
     let drain = async {
         if roster.in_tier(Tier::Order).count() > 1 {
-            readiness.drain().await;
+            readiness.drain(caller.round_trip()).await;
         }
     };
     bound.run_with_drain(Box::pin(drain)).await?;
@@ -76,7 +77,7 @@ async fn return_to_service(coordinator: Coordinator, peers: Vec<Member>, readine
     let began = Instant::now();
     for peer in &peers {
         // Replicas that start together find each other first, so that `copies` counts the peer from the first order on.
-        while let Err(error) = coordinator.links.catch_up_with(peer).await {
+        while let Err(error) = coordinator.links.catch_up_unless_silent(peer).await {
             if began.elapsed() > PEER_STARTUP_WAIT {
                 tracing::info!(peer = %peer.name, %error, "can't fetch missed entries from a peer; will retry");
                 break;

@@ -1,12 +1,14 @@
 //! The frontends and machines of a shop, as the machine of a proxy sees them.
 
 use cluster::{Member, ReplicaName, Roster, Tier};
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::net::IpAddr;
 
 /// A frontend to which a proxy sends requests.
 pub(super) struct Frontend {
     pub(super) name: ReplicaName,
-    pub(super) address: SocketAddr,
+    /// Its host and port.
+    pub(super) address: String,
+    is_loopback: bool,
     /// Whether it is on the proxy's machine.
     pub(super) is_local: bool,
 }
@@ -31,15 +33,17 @@ impl Network {
     /// `is_local` tells whether a replica with an address in a network is on the proxy's machine.
     pub(super) fn new(roster: &Roster, is_local: impl Fn(&Member) -> bool) -> Self {
         let frontend = |member: &Member| {
-            let address = SocketAddr::new(reachable_ip(member.ip), member.port);
-            Frontend { name: member.name.clone(), address, is_local: address.ip().is_loopback() || is_local(member) }
+            let address = member.url().trim_start_matches("http://").to_owned();
+            let is_loopback = member.host.is_local_only();
+            Frontend { name: member.name.clone(), address, is_loopback, is_local: is_loopback || is_local(member) }
         };
         let mut frontends: Vec<Frontend> = roster.in_tier(Tier::Frontend).map(frontend).collect();
         frontends.sort_by_key(|frontend| !frontend.is_local);
         let mut machines: Vec<Machine> = Vec::new();
         for member in roster.in_tier(Tier::Frontend).chain(roster.members()) {
-            if !reachable_ip(member.ip).is_loopback() && machines.iter().all(|machine| machine.ip != member.ip) {
-                machines.push(Machine { ip: member.ip, is_local: is_local(member) });
+            let ip = member.host.addresses().into_iter().find(|ip| !ip.is_loopback() && !ip.is_unspecified());
+            if let Some(ip) = ip.filter(|ip| machines.iter().all(|machine| machine.ip != *ip)) {
+                machines.push(Machine { ip, is_local: is_local(member) });
             }
         }
         Self { frontends, machines }
@@ -47,7 +51,7 @@ impl Network {
 
     /// Whether the proxy reaches all frontends at loopback addresses.
     pub(super) fn is_loopback(&self) -> bool {
-        self.frontends.iter().all(|frontend| frontend.address.ip().is_loopback())
+        self.frontends.iter().all(|frontend| frontend.is_loopback)
     }
 
     /// Whether the frontends of other machines only stand in for local ones. Then requests stay off the network, and the loss of
@@ -65,14 +69,5 @@ impl Network {
     /// Returns the addresses of the other machines.
     pub(super) fn other_ips(&self) -> Vec<IpAddr> {
         self.machines.iter().filter(|machine| !machine.is_local).map(|machine| machine.ip).collect()
-    }
-}
-
-/// A replica that listens on all addresses is reached at the loopback address.
-fn reachable_ip(ip: IpAddr) -> IpAddr {
-    match ip {
-        IpAddr::V4(Ipv4Addr::UNSPECIFIED) => Ipv4Addr::LOCALHOST.into(),
-        IpAddr::V6(Ipv6Addr::UNSPECIFIED) => Ipv6Addr::LOCALHOST.into(),
-        ip => ip,
     }
 }

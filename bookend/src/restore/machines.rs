@@ -144,7 +144,7 @@ impl Placement {
             |machine: &cluster::Machine<'_>| !machine.members.iter().any(|member| shop.is_on_this_machine(member));
         let others = machines(self.roster.members()).into_iter().filter(is_other);
         let others: Vec<Machine> =
-            others.map(|other| Machine::new(other.ip, self.roster.ssh().clone(), Some(cluster))).collect();
+            others.map(|other| Machine::new(other.host.clone(), self.roster.ssh().clone(), Some(cluster))).collect();
         let answers = join_all(
             others.iter().map(async |machine| if shop.only_here { None } else { machine.shop_data().await.ok() }),
         )
@@ -152,13 +152,13 @@ impl Placement {
         let mut silent = Vec::new();
         for (machine, answer) in others.into_iter().zip(answers) {
             match answer {
-                None => silent.push(machine.ip.to_string()),
+                None => silent.push(machine.host.to_string()),
                 Some(ShopData::Present) if self.roster.store().is_none() => {
                     return Err(Fatal::Usage(format!(
                         "{} still has data for this shop, which is probably newer than the backup. To keep it, \
                          rejoin this machine to the shop instead: see \"A disk is lost\" in docs/server/troubleshooting.md. To go \
                          back to the backup, move the shop's folder out of {SHOPS} there",
-                        machine.ip
+                        machine.host
                     )));
                 }
                 Some(ShopData::Absent | ShopData::Present) => self.others.push(machine),
@@ -176,7 +176,7 @@ impl Placement {
     pub(super) async fn add_machines(&self) {
         for (machine, added) in self.others.iter().zip(join_all(self.others.iter().map(Machine::add)).await) {
             if let Err(error) = added {
-                warn(format_args!("{error}. Run `bookend host add {}` before `bookend up`.", machine.ip));
+                warn(format_args!("{error}. Run `bookend host add {}` before `bookend up`.", machine.host));
             }
         }
     }

@@ -31,26 +31,26 @@ impl ProgramCopy {
 impl Machine {
     /// Copies the program, unless the machine has it. One that does not run there replaces no other.
     pub(super) async fn install_program(&self, program: &ProgramCopy) -> Result<(), Fatal> {
-        let (directory, ip) = (quoted(&self.directory), self.ip);
+        let (directory, host) = (quoted(&self.directory), &self.host);
         let look =
             format!("cd {directory} 2>/dev/null && uname -sm && [ -f bookend ] && cat program 2>/dev/null; exit 0");
         let found = self.run(&look, &[]).await?;
         let mut lines = found.lines();
         let Some(system) = lines.next() else {
             return Err(Fatal::Failed(format!(
-                "{ip} has not been set up for this shop over SSH. If its replicas are new, or their disk was lost, run \
-                 `bookend host add {ip}` first; otherwise run the command there, with --here"
+                "{host} has not been set up for this shop over SSH. If its replicas are new, or their disk was lost, run \
+                 `bookend host add {host}` first; otherwise run the command there, with --here"
             )));
         };
         if system != program.system {
             let own = &program.system;
-            return Err(Fatal::Failed(format!("{ip} is {system}, but this program is for {own}: {INSTALL_THERE}")));
+            return Err(Fatal::Failed(format!("{host} is {system}, but this program is for {own}: {INSTALL_THERE}")));
         }
         if lines.next() == Some(&program.hash) {
             return self.check_program("bookend").await;
         }
         let size = program.bytes.len();
-        say_of(ip, format_args!("copying the program ({} MB)", size / 1_000_000));
+        say_of(host, format_args!("copying the program ({} MB)", size / 1_000_000));
         let store = format!(
             "cd {directory} && cat >bookend.new && chmod 700 bookend.new || exit 1; \
              [ $(wc -c <bookend.new) -eq {size} ] || {{ echo \"only part of the program was received\" >&2; exit 1; }}"
@@ -67,7 +67,7 @@ impl Machine {
         match self.output_of(&script, &[]).await? {
             (0, _) => Ok(()),
             (status, output) => {
-                Err(Fatal::Failed(format!("the program does not run on {}: {}", self.ip, diagnose(status, &output))))
+                Err(Fatal::Failed(format!("the program does not run on {}: {}", self.host, diagnose(status, &output))))
             }
         }
     }

@@ -39,9 +39,10 @@ impl Machine {
             command.args(["-l", user]);
         }
         let mark = format!("echo; echo \"{MARKER}\"");
-        let script = format!("{mark}; {{ {mark}; }} >&2; umask 077; cd || exit 1; {script}");
+        let link = self.link_earlier_directory();
+        let script = format!("{mark}; {{ {mark}; }} >&2; umask 077; cd || exit 1; {link}{script}");
         // `exec` leaves the login shell, which may have another syntax, or print more when it ends.
-        command.arg("-T").arg(self.ip.to_string()).arg(format!("exec sh -c {}", quoted(&script)));
+        command.arg("-T").arg(self.host.to_string()).arg(format!("exec sh -c {}", quoted(&script)));
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
         command
     }
@@ -56,7 +57,7 @@ impl Machine {
         input: &[u8],
         receive: impl FnMut(&[u8]) -> io::Result<()>,
     ) -> Result<i32, Fatal> {
-        let ip = self.ip.to_string();
+        let host = self.host.to_string();
         let mut child = self.command(script).spawn().map_err(|error| {
             Fatal::Failed(format!("ssh can't be run ({error}): install it, or use `--here` on each machine"))
         })?;
@@ -71,21 +72,21 @@ impl Machine {
             Ok(())
         };
         let show = |line: &[u8]| {
-            warn(format_args!("{ip:<10} {}", String::from_utf8_lossy(line).trim_end()));
+            warn(format_args!("{host:<10} {}", String::from_utf8_lossy(line).trim_end()));
             Ok(())
         };
         let ((), output, errors, status) =
             tokio::try_join!(send, read_after_marker(stdout, receive), read_after_marker(stderr, show), child.wait())
-                .map_err(|error| Fatal::Failed(format!("the transfer from {ip} failed: {error}")))?;
+                .map_err(|error| Fatal::Failed(format!("the transfer from {host} failed: {error}")))?;
         match (status.code(), output) {
             (None | Some(NO_CONNECTION), _) => Err(Fatal::Failed(format!(
-                "{ip} can't be reached over SSH{}. If it is off, try again once it is running. If it has no SSH, use \
+                "{host} can't be reached over SSH{}. If it is off, try again once it is running. If it has no SSH, use \
                  `--here`, and run the command there too",
                 errors.in_brackets()
             ))),
             (Some(status), Marker::Found) => Ok(status),
             (Some(_), missing @ Marker::Missing { .. }) => Err(Fatal::Failed(format!(
-                "the login on {ip} ended without running the command{}{}: check ssh_user in env.cfg, and that \
+                "the login on {host} ended without running the command{}{}: check ssh_user in env.cfg, and that \
                  user's login scripts",
                 missing.in_brackets(),
                 errors.in_brackets()

@@ -80,7 +80,7 @@ impl Change {
             let member = members.iter().find(|member| member.name.as_str() == name);
             let member =
                 member.ok_or_else(|| Fatal::Usage(format!("--add: {name} is not a cart replica in env.cfg")))?;
-            Ok((name.as_str(), member.ip.to_string()))
+            Ok((name.as_str(), member.host.to_string()))
         };
         let names = |names: &'s [String]| names.iter().map(String::as_str).collect();
         let add = self.add.iter().map(added).collect::<Result<_, Fatal>>()?;

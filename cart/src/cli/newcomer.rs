@@ -64,12 +64,12 @@ impl Newcomer {
 }
 
 fn member(name: ReplicaName, address: SocketAddr) -> Member {
-    Member { tier: name.tier(), letter: name.letter(), name, ip: address.ip(), port: address.port() }
+    Member { tier: name.tier(), letter: name.letter(), name, host: address.ip().into(), port: address.port() }
 }
 
 /// Reads the secrets of the shop. New ones would belong to another shop.
 fn secrets(shop: &ShopArgs) -> Result<Secrets, Fatal> {
-    if !shop.data.join("cluster.id").exists() {
+    if !Paths::new(&shop.data).has_secrets() {
         let data = shop.data.display();
         return Err(Fatal::Usage(format!(
             "{data} does not contain the shop's secrets. Fetch them with `bookend host join`"
@@ -96,7 +96,9 @@ fn take_name(paths: &Paths, names: impl IntoIterator<Item = ReplicaName>) -> Res
 
 /// Returns a free port at the address from which this machine reaches the other replicas.
 fn free_address(roster: &Roster) -> io::Result<SocketAddr> {
-    let others = roster.members()[0].address();
+    let address = |member: &Member| Some(SocketAddr::new(*member.host.addresses().first()?, member.port));
+    let others = roster.members().iter().find_map(address);
+    let others = others.ok_or_else(|| io::Error::other("no name in env.cfg has an address yet"))?;
     let any = if others.is_ipv4() { IpAddr::V4(Ipv4Addr::UNSPECIFIED) } else { IpAddr::V6(Ipv6Addr::UNSPECIFIED) };
     let route = UdpSocket::bind((any, 0))?;
     // Selects the route. Nothing is sent.
@@ -128,7 +130,7 @@ mod tests {
         let (first, second) = (start(), start());
         assert_eq!([&first, &second].map(|one| one.config.member.name.as_str()), ["cartB", "cartD"]);
         assert_ne!(first.config.member.port, second.config.member.port);
-        assert!(first.config.member.ip.is_loopback(), "the others are on this machine");
+        assert!(first.config.member.host.is_local_only(), "the others are on this machine");
         assert_eq!(first.config.roster.in_tier(Tier::Cart).map(|one| one.letter).collect::<String>(), "ABC");
         drop(first);
         assert_eq!(start().config.member.name.as_str(), "cartB");

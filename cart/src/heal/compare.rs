@@ -3,9 +3,10 @@
 //! Each replica only fetches; the other one fetches what it lacks itself. This is also how a replica that lost its disk is
 //! refilled.
 
-use super::{HealError, PORTION, Peers, REQUEST_TIMEOUT, layouts, merges};
+use super::{HealError, PORTION, Peers, layouts, merges};
 use crate::digests;
 use cluster::Member;
+use domain::timeouts;
 use quorum::lacking;
 use std::time::Duration;
 use wire::cart::{BucketDigests, Merged, ObjectDigests, ReadReply, ReadRequest};
@@ -44,7 +45,7 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
     let shared = |bucket| layout_status.places().share(bucket, app.me.name.as_str(), with.name.as_str());
     let mine = app.objects.digests().select(shared);
     let path = format!("{}?with={}&root={}", paths::BUCKET_DIGESTS, app.me.name, digests::root(&mine));
-    let theirs: BucketDigests = peers.caller.get(with, &path, REQUEST_TIMEOUT).await?;
+    let theirs: BucketDigests = peers.caller.get(with, &path, timeouts::REQUEST).await?;
     let mut fetched = 0;
     for bucket in lacking(&mine, &theirs) {
         if shared(bucket) {
@@ -56,12 +57,12 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
 }
 
 async fn fetch_bucket(peers: &Peers, with: &Member, bucket: u16) -> Result<usize, HealError> {
-    let theirs: ObjectDigests = peers.caller.get(with, &paths::object_digests(bucket), REQUEST_TIMEOUT).await?;
+    let theirs: ObjectDigests = peers.caller.get(with, &paths::object_digests(bucket), timeouts::REQUEST).await?;
     let mine = peers.app.objects.bucket(bucket).await?;
     let missing_keys = lacking(&mine, &theirs);
     for keys in missing_keys.chunks(PORTION) {
         let asks: Vec<ReadRequest> = keys.iter().map(|key| ReadRequest { key: key.clone(), epoch: None }).collect();
-        let had: Vec<ReadReply> = peers.caller.post(with, paths::READ_OBJECTS, &asks, REQUEST_TIMEOUT).await?;
+        let had: Vec<ReadReply> = peers.caller.post(with, paths::READ_OBJECTS, &asks, timeouts::REQUEST).await?;
         let found = had.into_iter().map(|had| match had {
             ReadReply::Copy { object, .. } => object,
             // Replicas send no epoch, so they never get this answer.

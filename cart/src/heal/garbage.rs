@@ -7,8 +7,9 @@
 //! A frontend writes back a state that it read within a minute or not at all (`frontend/tier-clients/src/objects.rs`). That is far
 //! less than the default of `serve --forget-after`.
 
-use super::{HealError, PORTION, Peers, REQUEST_TIMEOUT};
+use super::{HealError, PORTION, Peers};
 use crate::layout_status::LayoutStatus;
+use domain::timeouts;
 use futures::future::try_join_all;
 use serve::clock;
 use std::time::Duration;
@@ -50,7 +51,8 @@ async fn forget_once(peers: &Peers, layout_status: &LayoutStatus, after: Duratio
         let confirmed = confirmed(peers, layout_status, candidates).await?;
         forgotten += confirmed.len();
         let others = peers.fleet.members().iter();
-        let calls = others.map(|to| peers.caller.post::<_, ()>(to, paths::FORGET_OBJECTS, &confirmed, REQUEST_TIMEOUT));
+        let calls =
+            others.map(|to| peers.caller.post::<_, ()>(to, paths::FORGET_OBJECTS, &confirmed, timeouts::REQUEST));
         try_join_all(calls).await?;
         peers.app.objects.forget(confirmed, None).await?;
     }
@@ -68,7 +70,7 @@ async fn confirmed(
     let others = peers.fleet.members();
     let calls = others
         .iter()
-        .map(|other| peers.caller.post::<_, Vec<ReadReply>>(other, paths::READ_OBJECTS, &asks, REQUEST_TIMEOUT));
+        .map(|other| peers.caller.post::<_, Vec<ReadReply>>(other, paths::READ_OBJECTS, &asks, timeouts::REQUEST));
     let answers = try_join_all(calls).await?;
     let agrees = |at: usize, forget: &DeleteRequest| {
         others.iter().zip(&answers).all(|(other, had)| match had.get(at) {

@@ -1,7 +1,8 @@
 //! Sends objects to replicas that were down when the objects were written.
 
-use super::{HealError, PORTION, Peers, REQUEST_TIMEOUT};
+use super::{HealError, PORTION, Peers};
 use cluster::ReplicaName;
+use domain::timeouts;
 use quorum::Due;
 use std::time::Duration;
 use tokio::task::JoinSet;
@@ -43,7 +44,7 @@ pub(crate) async fn deliver(peers: Peers) {
 async fn send(peers: &Peers, due: &Due<String, Key>) -> Result<(), HealError> {
     let Some(to) = peers.member(&due.to) else { return Ok(()) };
     let merges = peers.states(due.keys.iter().map(|(key, _)| key.clone()).collect()).await?;
-    let answers: Vec<Merged> = peers.caller.post(to, paths::MERGE_OBJECTS, &merges, REQUEST_TIMEOUT).await?;
+    let answers: Vec<Merged> = peers.caller.post(to, paths::MERGE_OBJECTS, &merges, timeouts::REQUEST).await?;
     for (merge, answer) in merges.iter().zip(&answers) {
         if let Merged::Refused(reason) = answer {
             let (kind, bucket) = (merge.key.kind(), Places::bucket_of(&merge.key));

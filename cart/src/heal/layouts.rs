@@ -3,10 +3,11 @@
 //! The exchanged knowledge only grows, and each comparison of data begins with the exchange. `layout_status` decides what a
 //! layout means for this replica.
 
-use super::{HealError, Peers, REQUEST_TIMEOUT};
+use super::{HealError, Peers};
 use crate::layout_status::{LayoutEvent, LayoutStatus};
 use cluster::{Member, ReplicaName};
 use domain::ProblemKind;
+use domain::timeouts;
 use futures::future::join_all;
 use serve::{CallError, Readiness};
 use std::collections::{BTreeMap, BTreeSet};
@@ -52,7 +53,7 @@ impl Compared {
 /// Exchanges the known layouts with another replica.
 async fn ask(peers: &Peers, with: &Member) -> Result<LayoutKnowledge, HealError> {
     let knowledge = peers.app.layout_knowledge(peers.app.objects.layout_status().as_deref());
-    Ok(peers.caller.post(with, paths::EXCHANGE_LAYOUTS, &knowledge, REQUEST_TIMEOUT).await?)
+    Ok(peers.caller.post(with, paths::EXCHANGE_LAYOUTS, &knowledge, timeouts::REQUEST).await?)
 }
 
 /// Exchanges layouts, so that both replicas know the same ones. Returns `None` if neither knows any, otherwise also whether the
@@ -71,7 +72,7 @@ pub(super) async fn exchange(peers: &Peers, with: &Member) -> Result<Option<(Arc
 
 /// Notes that this replica has all data, because all `members` share it.
 pub(crate) async fn init_shared_layout(peers: &Peers, members: &[Member]) {
-    let layout = Layout::first(members.iter().map(|member| (member.name.to_string(), member.ip.to_string())));
+    let layout = Layout::first(members.iter().map(|member| (member.name.to_string(), member.host.to_string())));
     let layouts = Layouts::first(layout, BTreeSet::from([peers.app.me.birth.clone()]));
     while let Err(error) = peers.app.objects.learn(LayoutEvent::Heard(layouts.clone())).await {
         tracing::warn!(%error, "the layout is not known yet");
@@ -85,7 +86,7 @@ pub(crate) async fn init_shared_layout(peers: &Peers, members: &[Member]) {
 /// # Errors
 /// [`OtherStore`] if the other replicas keep their data in PostgreSQL.
 pub(crate) async fn find_layout(peers: &Peers, members: &[Member], may_create: bool) -> Result<(), OtherStore> {
-    let first = Layout::first(members.iter().map(|member| (member.name.to_string(), member.ip.to_string())));
+    let first = Layout::first(members.iter().map(|member| (member.name.to_string(), member.host.to_string())));
     while peers.app.objects.layout_status().is_none() {
         let others = members.iter().filter(|member| member.name != peers.app.me.name);
         let answers = join_all(others.map(|other| ask(peers, other))).await;
@@ -133,7 +134,7 @@ pub(crate) async fn refuse_beside_shared_store(peers: Peers, mut others: Vec<Mem
         if others.is_empty() {
             return;
         }
-        timeout = REQUEST_TIMEOUT;
+        timeout = timeouts::REQUEST;
         tokio::time::sleep(INTERVAL).await;
     }
 }
@@ -146,7 +147,7 @@ fn is_from_shared_store(error: &HealError) -> bool {
 /// added again.
 pub(crate) async fn join_layout(peers: &Peers, members: &[Member]) {
     let me = &peers.app.me.name;
-    let Some(host) = members.iter().find(|member| member.name == *me).map(|member| member.ip.to_string()) else {
+    let Some(host) = members.iter().find(|member| member.name == *me).map(|member| member.host.to_string()) else {
         return;
     };
     while let Some(layout_status) = peers.app.objects.layout_status() {

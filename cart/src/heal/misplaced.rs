@@ -3,8 +3,9 @@
 //!
 //! An object is deleted here only after every holder has confirmed that it is on its disk.
 
-use super::{HealError, PORTION, Peers, REQUEST_TIMEOUT};
+use super::{HealError, PORTION, Peers};
 use crate::layout_status::LayoutStatus;
+use domain::timeouts;
 use futures::future::try_join_all;
 use std::time::Duration;
 use wire::cart::{DeleteRequest, Digest, Key, Merged};
@@ -42,7 +43,7 @@ async fn move_to_holders(peers: &Peers, layout_status: &LayoutStatus, bucket: u1
         let merges = peers.states(keys.to_vec()).await?;
         let sent = holders
             .iter()
-            .map(|to| peers.caller.post::<_, Vec<Merged>>(to, paths::MERGE_OBJECTS, &merges, REQUEST_TIMEOUT));
+            .map(|to| peers.caller.post::<_, Vec<Merged>>(to, paths::MERGE_OBJECTS, &merges, timeouts::REQUEST));
         let answers = try_join_all(sent).await?;
         let everywhere = |at: usize| answers.iter().all(|merged| merged.get(at) == Some(&Merged::Stored));
         // Compare with the sent state, not the current one: an object that changed meanwhile stays until the next round.

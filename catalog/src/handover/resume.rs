@@ -1,9 +1,10 @@
 //! Takes up journals: a catalog's own when it is back, and any that is handed to it.
 
+use super::Handovers;
 use super::duties::LentJournal;
-use super::{Handovers, REQUEST_TIMEOUT};
 use crate::peers::Peers;
 use domain::Problem;
+use domain::timeouts;
 use journal::ActorId;
 use replica::Published;
 use std::sync::atomic::Ordering;
@@ -63,7 +64,7 @@ async fn ask_for_journals(peers: &Peers) -> Result<(), Problem> {
     for LentJournal { journal, stand_in, .. } in peers.lent_journals(&published.held, peers.me.name.as_str()) {
         let Some(stand_in) = peers.peer(&stand_in) else { continue };
         let request = HandBack { from: peers.me.name.to_string(), journals: [(journal, me)].into() };
-        let call = peers.caller.post::<_, ()>(stand_in, paths::HAND_BACK, &request, REQUEST_TIMEOUT * 2);
+        let call = peers.caller.post::<_, ()>(stand_in, paths::HAND_BACK, &request, timeouts::RELAYED_REQUEST);
         peers.fleet.while_up(stand_in, call).await?;
         // If this fails, the regular comparison of heads brings the entry.
         drop(peers.links.catch_up_with(stand_in).await);

@@ -1,6 +1,7 @@
 //! Sales: requests of order replicas to sell, and to read sales that they missed.
 
 use super::AppState;
+use actix_web::HttpRequest;
 use actix_web::web::{Data, Json};
 use domain::fulfilment::AdvanceOrder;
 use domain::sale::{CommittedSale, ListedSale, Purchase, RecordedSale, Refused, SaleRef};
@@ -9,7 +10,7 @@ use domain::{FulfilmentStep, OrderId};
 use futures::future::join_all;
 use journal::ActorId;
 use serde::Deserialize;
-use serve::{Insider, Refusal, input};
+use serve::{Insider, Refusal, expiry, input};
 use std::collections::BTreeMap;
 use stock::command::{Command, Reply, TransferAnswer};
 use stock::{KnownSale, TransferRequest};
@@ -22,18 +23,21 @@ const MAX_LISTED: u32 = 5000;
 pub(super) async fn sell(
     _: Insider,
     app: Data<AppState>,
+    request: HttpRequest,
     purchases: input::Json<Vec<Purchase>>,
 ) -> Json<Vec<Result<CommittedSale, Refused>>> {
-    Json(join_all(purchases.into_inner().into_iter().map(|purchase| app.seller.sell(purchase))).await)
+    let sales = join_all(purchases.into_inner().into_iter().map(|purchase| app.seller.sell(purchase)));
+    Json(expiry::within_request(&request, sales).await)
 }
 
 /// `POST /internal/reserve/alone`: sells one basket, and may fetch units from peers or forward the sale.
 pub(super) async fn sell_patiently(
     _: Insider,
     app: Data<AppState>,
+    request: HttpRequest,
     purchase: input::Json<Purchase>,
 ) -> Json<Result<CommittedSale, Refused>> {
-    Json(app.seller.sell_patiently(purchase.into_inner()).await)
+    Json(expiry::within_request(&request, app.seller.sell_patiently(purchase.into_inner())).await)
 }
 
 /// `POST /internal/transfers`: gives units to a peer that asks for them.

@@ -4,13 +4,13 @@ use super::Stopped;
 use super::catalogs::Catalogs;
 use super::importer::with_retries;
 use domain::message::ImportError;
+use domain::timeouts;
 use serve::stand_in::Target;
 use std::pin::pin;
 use std::time::Duration;
 use uuid::Uuid;
 use wire::paths;
 
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time between two requests of a waiting import.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// Time between two renewals by the running import.
@@ -71,7 +71,7 @@ impl Ticket {
     async fn ask(&self, is_running: bool) -> Result<bool, Stopped> {
         let Catalogs { members, caller, router } = &self.catalogs;
         let path = &format!("{}?running={is_running}", self.path());
-        let put = |to: Target| async move { caller.put(&to.member, &to.path(path), &(), REQUEST_TIMEOUT).await };
+        let put = |to: Target| async move { caller.put(&to.member, &to.path(path), &(), timeouts::REQUEST).await };
         let answer = with_retries(|| router.call(&members[0], put)).await;
         answer.map(|(_, is_turn)| is_turn).map_err(|error| Stopped(ImportError::QueueDown(error.to_string()).into()))
     }
@@ -79,7 +79,8 @@ impl Ticket {
     async fn give_back(&self) {
         let Catalogs { members, caller, router } = &self.catalogs;
         let path = &self.path();
-        let delete = |to: Target| async move { caller.delete::<()>(&to.member, &to.path(path), REQUEST_TIMEOUT).await };
+        let delete =
+            |to: Target| async move { caller.delete::<()>(&to.member, &to.path(path), timeouts::REQUEST).await };
         let given = router.call(&members[0], delete).await;
         if let Err(error) = given {
             tracing::debug!(%error, "can't release the import lock; it will expire soon");

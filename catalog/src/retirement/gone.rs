@@ -4,7 +4,7 @@ use super::{refused, starting};
 use crate::peers::Peers;
 use cluster::{Member, ReplicaName};
 use domain::sale::RecordedSale;
-use domain::{Problem, ProblemKind};
+use domain::{Problem, ProblemKind, timeouts};
 use journal::{ActorId, Head, Held};
 use replica::{HeadsReport, Published};
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,10 +13,6 @@ use wire::evidence::{LastSales, LastSalesRequest};
 use wire::paths;
 use wire::retirement::{Ended, RetirementRequest, Stranded};
 
-/// Maximum time for one answer.
-const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
-/// Maximum time for one page of an order replica's sales.
-const PAGE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum attempts to reach a replica that is to be retired. A replica that crashed is back within a second.
 const MAX_ATTEMPTS: u32 = 5;
 const PAUSE: Duration = Duration::from_millis(400);
@@ -42,7 +38,7 @@ impl Answers {
                 Ok(report) => {
                     // Each replica sets its own flag before it asks the others, so of two concurrent retirements at most one
                     // continues.
-                    let under_way = peers.caller.get::<bool>(peer, paths::RETIREMENT_TURN, REQUEST_TIMEOUT).await;
+                    let under_way = peers.caller.get::<bool>(peer, paths::RETIREMENT_TURN, timeouts::REQUEST).await;
                     if under_way.map_err(|error| missing(peer, &error.to_string()))? {
                         return Err(refused(format!(
                             "another retirement is under way at {}; wait for it to finish",
@@ -71,7 +67,7 @@ impl Answers {
 async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, String> {
     let mut attempt = 1;
     loop {
-        let report: Result<HeadsReport, _> = peers.caller.get(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await;
+        let report: Result<HeadsReport, _> = peers.caller.get(peer, paths::JOURNAL_HEADS, timeouts::REQUEST).await;
         match report {
             Ok(report) => {
                 peers.links.catch_up_with(peer).await.map_err(|error| error.to_string())?;
@@ -226,7 +222,8 @@ pub(super) async fn last_sales(
     let mut from = Some(0);
     while let Some(row) = from {
         let which = LastSalesRequest { actor, after: end.seq, from: row, close };
-        let page: Result<LastSales, _> = peers.caller.post(order, paths::EVIDENCE_SALES, &which, PAGE_TIMEOUT).await;
+        let page: Result<LastSales, _> =
+            peers.caller.post(order, paths::EVIDENCE_SALES, &which, timeouts::AFTER_PURCHASES).await;
         let page = page.map_err(|error| {
             let detail =
                 format!("{} may hold recent sales that no other replica has: {error}. Start it first", order.name);
@@ -240,7 +237,7 @@ pub(super) async fn last_sales(
 
 /// Tells an order replica to accept sales of `actor` again.
 pub(super) async fn reopen(peers: &Peers, order: &Member, actor: ActorId) {
-    let done: Result<(), _> = peers.caller.post(order, paths::REOPEN_ACTOR, &actor, REQUEST_TIMEOUT).await;
+    let done: Result<(), _> = peers.caller.post(order, paths::REOPEN_ACTOR, &actor, timeouts::REQUEST).await;
     if let Err(error) = done {
         tracing::warn!(order = %order.name, %error, "can't tell the replica to accept sales again; it will resume in a minute");
     }

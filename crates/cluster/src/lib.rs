@@ -1,11 +1,12 @@
 //! The configuration of a cluster: its replicas in `env.cfg`, the paths of their data, and the secrets by which they
 //! authenticate.
 //!
-//! Each process reads the file only at its start, so this crate needs no clock, no network and no runtime. It opens sockets
-//! only to check whether an address belongs to this machine. It does not know which members are *alive*, and an address proves
+//! Each process reads the file only at its start, so this crate needs no clock and no runtime. It uses the network only to
+//! look up names, and to check whether an address belongs to this machine. It does not know which members are *alive*, and an address proves
 //! nothing: safety depends on the journals alone.
 
 mod bucket;
+mod host;
 mod line;
 mod machines;
 mod membership;
@@ -24,6 +25,7 @@ mod shop_url;
 mod unattended;
 
 pub use bucket::{BucketField, BucketSettings, InvalidBucketField};
+pub use host::{Host, NotAHost};
 pub use machines::{Machine, machines};
 pub use membership::{Ensemble, MembershipSetting, ZooKeeperAddress};
 pub use mistakes::EnvCfgErrors;

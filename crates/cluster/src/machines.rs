@@ -1,15 +1,15 @@
 //! Groups replicas by machine, and finds the tiers that stop when a machine fails.
 
+use crate::Host;
 use crate::name::Tier;
 use crate::roster::Member;
-use std::net::IpAddr;
 
 /// Replicas that store each cart, list and account, if the shop has that many.
 const CART_COPIES: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Machine<'a> {
-    pub ip: IpAddr,
+    pub host: &'a Host,
     pub members: Vec<&'a Member>,
     /// The tiers that stop if the machine fails: it has all their replicas, or too many of those that store one cart.
     pub stops: Vec<Tier>,
@@ -19,9 +19,9 @@ pub struct Machine<'a> {
 pub fn machines(members: &[Member]) -> Vec<Machine<'_>> {
     let mut machines: Vec<Machine<'_>> = Vec::new();
     for member in members {
-        match machines.iter_mut().find(|machine| machine.ip == member.ip) {
+        match machines.iter_mut().find(|machine| *machine.host == member.host) {
             Some(machine) => machine.members.push(member),
-            None => machines.push(Machine { ip: member.ip, members: vec![member], stops: Vec::new() }),
+            None => machines.push(Machine { host: &member.host, members: vec![member], stops: Vec::new() }),
         }
     }
     for machine in &mut machines {
@@ -43,12 +43,12 @@ mod tests {
     use super::machines;
     use crate::name::Tier;
     use crate::roster::Member;
-    use std::net::{IpAddr, Ipv4Addr};
+    use std::net::Ipv4Addr;
 
     fn member((name, machine): (&str, u8)) -> Member {
         let name: crate::ReplicaName = name.parse().expect("a name");
-        let ip = IpAddr::V4(Ipv4Addr::new(192, 0, 2, machine));
-        Member { tier: name.tier(), letter: name.letter(), name, ip, port: 1 }
+        let host = Ipv4Addr::new(192, 0, 2, machine).into();
+        Member { tier: name.tier(), letter: name.letter(), name, host, port: 1 }
     }
 
     fn stops(replicas: &[(&str, u8)]) -> Vec<Vec<Tier>> {

@@ -16,9 +16,6 @@ pub(crate) const MEMBERSHIP: &str = "membership";
 pub(crate) const ZOOKEEPER: &str = "zookeeper";
 /// Maximum number of servers. An ensemble has three or five; more make it slower.
 const MAX_SERVERS: usize = 16;
-/// Maximum length of a DNS name.
-const MAX_NAME_LENGTH: usize = 253;
-const MAX_LABEL_LENGTH: usize = 63;
 
 /// The source of the list of running replicas.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -93,7 +90,7 @@ impl ZooKeeperAddress {
             Some(inner) => address(IpAddr::V6(inner.parse::<Ipv6Addr>().ok()?))?,
             None => match host.parse::<Ipv4Addr>() {
                 Ok(ip) => address(IpAddr::V4(ip))?,
-                Err(_) => name(host)?,
+                Err(_) => crate::host::name(host)?,
             },
         };
         (port != 0).then_some(Self { host, port })
@@ -112,20 +109,6 @@ fn address(ip: IpAddr) -> Option<String> {
     let ip = ip.to_canonical();
     let one = !ip.is_multicast() && !ip.is_unspecified() && ip != IpAddr::V4(Ipv4Addr::BROADCAST);
     one.then(|| ip.to_string())
-}
-
-/// Validates a DNS name. A name that ends in a number is an invalid IP address.
-fn name(text: &str) -> Option<String> {
-    let label = |label: &str| {
-        (1..=MAX_LABEL_LENGTH).contains(&label.len())
-            && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
-            && !label.starts_with('-')
-            && !label.ends_with('-')
-    };
-    let number = |label: &str| label.bytes().all(|byte| byte.is_ascii_digit());
-    let is_valid =
-        text.len() <= MAX_NAME_LENGTH && text.split('.').all(label) && !text.rsplit('.').next().is_some_and(number);
-    is_valid.then(|| text.to_ascii_lowercase())
 }
 
 /// The values that were read so far.

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use crate::membership::ZooKeeperAddress;
 use crate::name::{ReplicaName, Tier, accepted_names};
 use crate::nearest;
+use crate::{Host, Member};
 
 /// Maximum length of an excerpt of a line in a message, in characters.
 const MAX_EXCERPT_LENGTH: usize = 40;
@@ -37,17 +38,15 @@ pub(crate) enum Mistake {
     Empty { key: String },
     #[error("`{key}` is {value:?}: a port must be a number from 1 to 65535")]
     NotAPort { key: String, value: String },
-    #[error(
-        "`{key}` is {value:?}: use an address such as 127.0.0.1 or ::1, or localhost; other names are not looked up"
-    )]
+    #[error("`{key}` is {value:?}: {}", crate::NotAHost)]
     NotAnAddress { key: String, value: String },
     #[error("`{key}` is {ip}, a multicast or broadcast address: a replica needs one of its own")]
     ManyReceivers { key: String, ip: IpAddr },
     #[error(
-        "`{replica}_ip` is {ip}, which is not an address of this machine: correct it. If the shop runs on several \
+        "`{replica}_ip` is {host}, which is not an address of this machine: correct it. If the shop runs on several \
          machines, no replica can use {local}, as {other} does, because the other machines can't reach it"
     )]
-    Elsewhere { replica: ReplicaName, ip: IpAddr, local: IpAddr, other: ReplicaName },
+    Elsewhere { replica: ReplicaName, host: Host, local: Host, other: ReplicaName },
     #[error("{replica} has an ip but no port: add `{replica}_port`")]
     NoPort { replica: ReplicaName },
     #[error("{replica} has a port but no ip: add `{replica}_ip`")]
@@ -128,6 +127,7 @@ pub(crate) fn excerpt(text: &str) -> String {
 pub struct EnvCfgErrors {
     path: PathBuf,
     found: Found,
+    members: Vec<Member>,
 }
 
 #[derive(Debug)]
@@ -140,12 +140,17 @@ enum Found {
 
 impl EnvCfgErrors {
     pub(crate) fn unreadable(path: &Path, reason: io::Error) -> Self {
-        Self { path: path.to_owned(), found: Found::Unreadable(reason) }
+        Self { path: path.to_owned(), found: Found::Unreadable(reason), members: Vec::new() }
     }
 
-    pub(crate) fn wrong(path: &Path, mut list: Vec<(Option<usize>, Mistake)>) -> Self {
+    pub(crate) fn wrong(path: &Path, mut list: Vec<(Option<usize>, Mistake)>, members: Vec<Member>) -> Self {
         list.sort_by_key(|(line, _)| line.unwrap_or(usize::MAX));
-        Self { path: path.to_owned(), found: Found::Wrong(list) }
+        Self { path: path.to_owned(), found: Found::Wrong(list), members }
+    }
+
+    /// Returns the replicas whose address could be read in spite of the mistakes.
+    pub fn members(&self) -> &[Member] {
+        &self.members
     }
 }
 

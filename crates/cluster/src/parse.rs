@@ -7,12 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::Path;
 
+use crate::Host;
 use crate::line;
 use crate::membership;
 use crate::mistakes::{EnvCfgErrors, Mistake, excerpt};
 use crate::name::{ReplicaName, Tier};
 use crate::nearest;
-use crate::roster::{Member, Roster, is_address_here};
+use crate::roster::{Member, Roster};
 use crate::settings;
 
 /// Parses the text of an `env.cfg`. The members are in start order: catalogs, orders, carts, frontends, each by letter.
@@ -34,10 +35,14 @@ pub(crate) fn roster(bytes: &[u8], path: &Path) -> Result<Roster, EnvCfgErrors> 
     draft.check_tiers();
     draft.check_machines();
     draft.mistakes.extend(draft.membership.check(&draft.meant));
-    let spans_machines = draft.replicas.values().filter_map(|address| address.ip?.value).any(|ip| !is_address_here(ip));
+    let spans_machines = || draft.replicas.values().filter_map(Address::host).any(Host::is_elsewhere);
     let ports: Vec<u16> = draft.replicas.values().filter_map(|address| address.port?.value).collect();
     draft.mistakes.extend(draft.settings.check(spans_machines, &ports).filter(|_| draft.meant.is_empty()));
-    if draft.mistakes.is_empty() { Ok(draft.into_roster(path)) } else { Err(EnvCfgErrors::wrong(path, draft.mistakes)) }
+    let members = draft.members();
+    if !draft.mistakes.is_empty() {
+        return Err(EnvCfgErrors::wrong(path, draft.mistakes, members));
+    }
+    Ok(Roster { members, membership: draft.membership.into_setting(), settings: draft.settings.into_settings(path) })
 }
 
 /// The values that were read so far.
@@ -54,7 +59,7 @@ struct Draft {
 /// The address of a replica, as far as it is known.
 #[derive(Default)]
 struct Address {
-    ip: Option<ConfigEntry<IpAddr>>,
+    ip: Option<ConfigEntry<Host>>,
     port: Option<ConfigEntry<u16>>,
 }
 
@@ -83,7 +88,7 @@ impl Draft {
         let Some((replica, field)) = replica_field else { return Err(self.unknown_key(key)) };
         let address = self.replicas.entry(replica).or_default();
         if field == "ip" {
-            store(&mut address.ip, number, key, ip(key, value))
+            store(&mut address.ip, number, key, host(key, value))
         } else {
             store(&mut address.port, number, key, port(key, value))
         }
@@ -102,11 +107,12 @@ impl Draft {
     /// Checks that each replica has both an ip and a port.
     fn check_pairs(&mut self) {
         for (replica, address) in &self.replicas {
-            let (missing, given, mistake) = match (address.ip.map(|ip| ip.line), address.port.map(|port| port.line)) {
-                (Some(line), None) => ("port", line, Mistake::NoPort { replica: replica.clone() }),
-                (None, Some(line)) => ("ip", line, Mistake::NoIp { replica: replica.clone() }),
-                _ => continue,
-            };
+            let (missing, given, mistake) =
+                match (address.ip.as_ref().map(|ip| ip.line), address.port.map(|port| port.line)) {
+                    (Some(line), None) => ("port", line, Mistake::NoPort { replica: replica.clone() }),
+                    (None, Some(line)) => ("ip", line, Mistake::NoIp { replica: replica.clone() }),
+                    _ => continue,
+                };
             if !self.meant.contains(&format!("{replica}_{missing}")) {
                 self.mistakes.push((Some(given), mistake));
             }
@@ -115,11 +121,11 @@ impl Draft {
 
     /// Checks that no two replicas have the same address and port.
     fn check_ports(&mut self) {
-        let mut listeners: Vec<(usize, u16, IpAddr, &ReplicaName)> =
+        let mut listeners: Vec<(usize, u16, &Host, &ReplicaName)> =
             self.replicas.iter().filter_map(|(name, address)| address.complete(name)).collect();
         listeners.sort_unstable();
         for (index, &(line, port, ip, replica)) in listeners.iter().enumerate() {
-            let taken = listeners[..index].iter().find(|(_, other, at, _)| *other == port && overlap(ip, *at));
+            let taken = listeners[..index].iter().find(|(_, other, at, _)| *other == port && overlap(ip, at));
             if let Some(&(first, _, _, other)) = taken {
                 let (replica, other) = (replica.clone(), other.clone());
                 self.mistakes.push((Some(line), Mistake::PortTaken { port, replica, other, line: first }));
@@ -148,45 +154,43 @@ impl Draft {
 
     /// Checks that replicas on different machines can reach each other.
     fn check_machines(&mut self) {
-        let addresses = self.replicas.iter().filter_map(|(name, address)| {
-            let ConfigEntry { line, value } = address.ip?;
-            Some((name, line, value?))
-        });
-        let (local, others): (Vec<_>, Vec<_>) =
-            addresses.partition(|(_, _, ip)| ip.is_loopback() || ip.is_unspecified());
-        let Some((other, _, local)) = local.first() else { return };
-        for (replica, line, ip) in others.into_iter().filter(|(_, _, ip)| !is_address_here(*ip)) {
-            let mistake = Mistake::Elsewhere { replica: replica.clone(), ip, local: *local, other: (*other).clone() };
-            self.mistakes.push((Some(line), mistake));
+        let addresses =
+            self.replicas.iter().filter_map(|(name, address)| Some((name, address.ip.as_ref()?.line, address.host()?)));
+        let (local, others): (Vec<_>, Vec<_>) = addresses.partition(|(_, _, host)| host.is_local_only());
+        let Some(&(other, _, local)) = local.first() else { return };
+        for (replica, line, host) in others.into_iter().filter(|(_, _, host)| host.is_elsewhere()) {
+            let (replica, host, local, other) = (replica.clone(), host.clone(), local.clone(), other.clone());
+            self.mistakes.push((Some(line), Mistake::Elsewhere { replica, host, local, other }));
         }
     }
 
-    fn into_roster(self, path: &Path) -> Roster {
-        let mut members: Vec<Member> = self
-            .replicas
-            .into_iter()
-            .filter_map(|(name, address)| {
-                let (ip, port) = (address.ip?.value?, address.port?.value?);
-                Some(Member { tier: name.tier(), letter: name.letter(), name, ip, port })
-            })
-            .collect();
+    /// Returns the replicas with a valid address, in start order.
+    fn members(&self) -> Vec<Member> {
+        let member = |(name, address): (&ReplicaName, &Address)| {
+            let (host, port) = (address.host()?.clone(), address.port?.value?);
+            Some(Member { tier: name.tier(), letter: name.letter(), name: name.clone(), host, port })
+        };
+        let mut members: Vec<Member> = self.replicas.iter().filter_map(member).collect();
         let start = |tier: Tier| Tier::START_ORDER.iter().position(|&other| other == tier);
         members.sort_by_key(|member| (start(member.tier), member.letter));
-        let settings = self.settings.into_settings(path);
-        Roster { members, membership: self.membership.into_setting(), settings }
+        members
     }
 }
 
 impl Address {
-    /// Returns the line of the port, the port, the ip and the name, if both values are valid.
-    fn complete<'a>(&self, name: &'a ReplicaName) -> Option<(usize, u16, IpAddr, &'a ReplicaName)> {
-        let (ip, port) = (self.ip?, self.port?);
-        Some((port.line, port.value?, ip.value?, name))
+    fn host(&self) -> Option<&Host> {
+        self.ip.as_ref()?.value.as_ref()
+    }
+
+    /// Returns the line of the port, the port, the host and the name, if both values are valid.
+    fn complete<'a>(&'a self, name: &'a ReplicaName) -> Option<(usize, u16, &'a Host, &'a ReplicaName)> {
+        let port = self.port?;
+        Some((port.line, port.value?, self.host()?, name))
     }
 
     /// Returns the first line with a key of the replica.
     fn first_line(&self) -> Option<usize> {
-        [self.ip.map(|ip| ip.line), self.port.map(|port| port.line)].into_iter().flatten().min()
+        [self.ip.as_ref().map(|ip| ip.line), self.port.map(|port| port.line)].into_iter().flatten().min()
     }
 }
 
@@ -217,22 +221,19 @@ pub(crate) fn port(key: &str, value: &str) -> Result<u16, Mistake> {
     number.filter(|&port| port != 0).ok_or_else(|| Mistake::NotAPort { key: key.to_owned(), value: excerpt(value) })
 }
 
-fn ip(key: &str, value: &str) -> Result<IpAddr, Mistake> {
+fn host(key: &str, value: &str) -> Result<Host, Mistake> {
     if value.is_empty() {
         return Err(Mistake::Empty { key: key.to_owned() });
     }
-    if value.eq_ignore_ascii_case("localhost") {
-        return Ok(IpAddr::V4(Ipv4Addr::LOCALHOST));
+    match value.parse().map_err(|_| Mistake::NotAnAddress { key: key.to_owned(), value: excerpt(value) })? {
+        Host::Ip(ip) if ip.is_multicast() || ip == IpAddr::V4(Ipv4Addr::BROADCAST) => {
+            Err(Mistake::ManyReceivers { key: key.to_owned(), ip })
+        }
+        host => Ok(host),
     }
-    let ip: IpAddr = value.parse().map_err(|_| Mistake::NotAnAddress { key: key.to_owned(), value: excerpt(value) })?;
-    let ip = ip.to_canonical();
-    if ip.is_multicast() || ip == IpAddr::V4(Ipv4Addr::BROADCAST) {
-        return Err(Mistake::ManyReceivers { key: key.to_owned(), ip });
-    }
-    Ok(ip)
 }
 
-/// Whether listeners on both addresses would conflict. The unspecified address stands for all addresses.
-fn overlap(a: IpAddr, b: IpAddr) -> bool {
-    a == b || a.is_unspecified() || b.is_unspecified()
+/// Whether listeners on both hosts would conflict. The unspecified address stands for all addresses.
+fn overlap(a: &Host, b: &Host) -> bool {
+    a == b || [a, b].iter().any(|host| matches!(host, Host::Ip(ip) if ip.is_unspecified()))
 }

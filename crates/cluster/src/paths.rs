@@ -19,9 +19,24 @@ impl Paths {
         Self { root: data_dir.into() }
     }
 
-    /// Returns the data directory, which also has the secrets.
+    /// Returns the data directory.
     pub fn root(&self) -> &Path {
         &self.root
+    }
+
+    /// Returns the volume that this container shares with those of the other replicas, if it has one.
+    pub fn shared(&self) -> Option<PathBuf> {
+        Some(self.root.join("shared")).filter(|shared| shared.is_dir() && !self.root.join("cluster.id").exists())
+    }
+
+    /// Returns the directory of the secrets: the shared volume, or else the data directory.
+    pub fn secrets(&self) -> PathBuf {
+        self.shared().unwrap_or_else(|| self.root.clone())
+    }
+
+    /// Whether a shop was created here, or has been joined.
+    pub fn has_secrets(&self) -> bool {
+        self.secrets().join("cluster.id").exists()
     }
 
     /// Returns the directory of a replica's database. It may be copied and restored as a whole.

@@ -8,7 +8,8 @@ const URL: &str = "url";
 pub(crate) const ACME: &str = "acme";
 const DIRECTORY: &str = "acme_directory";
 const HTTP_PORT: &str = "acme_http_port";
-pub(crate) const KEYS: [&str; 4] = [URL, ACME, DIRECTORY, HTTP_PORT];
+const LISTEN: &str = "listen_at_url";
+pub(crate) const KEYS: [&str; 5] = [URL, ACME, DIRECTORY, HTTP_PORT, LISTEN];
 
 const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
 
@@ -36,6 +37,7 @@ impl AcmeSettings {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct PublicSettings {
     pub(crate) url: Option<ShopUrl>,
+    pub(crate) listens_at_url: Option<bool>,
     has_acme: bool,
     directory: Option<Url>,
     http_port: Option<u16>,
@@ -47,7 +49,8 @@ impl PublicSettings {
         match key {
             URL => self.url = Some(ShopUrl::parse_strictly(value).map_err(Mistake::NotAShopUrl)?),
             ACME if ["on", "off"].contains(&value) => self.has_acme = value == "on",
-            ACME => return Err(Mistake::Invalid { key, value: excerpt(value), advice: "use on or off" }),
+            LISTEN if ["on", "off"].contains(&value) => self.listens_at_url = Some(value == "on"),
+            ACME | LISTEN => return Err(Mistake::Invalid { key, value: excerpt(value), advice: "use on or off" }),
             DIRECTORY => {
                 let url = Url::parse(value).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
                 self.directory = Some(url.ok_or(Mistake::NotAUrl { key })?);
@@ -62,7 +65,7 @@ impl PublicSettings {
     pub(crate) fn acme_obstacle(
         &self,
         has_certificate: bool,
-        spans_machines: bool,
+        spans_machines: impl FnOnce() -> bool,
         replica_ports: &[u16],
     ) -> Option<&'static str> {
         if !self.has_acme {
@@ -74,7 +77,7 @@ impl PublicSettings {
         } else if has_certificate {
             Some("remove either that line, or frontend_cert and frontend_key")
         } else {
-            spans_machines.then_some(
+            spans_machines().then_some(
                 "a shop on several machines needs a proxy to handle its certificate: see docs/server/https.md",
             )
         }

@@ -1,8 +1,10 @@
 //! The members of the cluster in `env.cfg`.
 
-use crate::{AcmeSettings, ShopUrl};
+use crate::host::is_address_here;
+use crate::{AcmeSettings, Host, ShopUrl};
+use std::collections::BTreeSet;
 use std::fs;
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::path::Path;
 
 use crate::membership::MembershipSetting;
@@ -20,8 +22,8 @@ pub struct Member {
     pub tier: Tier,
     /// Its letter, `A` to `Z`; `A` for `frontend`.
     pub letter: char,
-    /// The IP address at which other replicas reach it.
-    pub ip: IpAddr,
+    /// The address or name at which other replicas reach it.
+    pub host: Host,
     /// Its TCP port, never 0.
     pub port: u16,
 }
@@ -31,39 +33,39 @@ impl Member {
     ///
     /// For a member that listens on all addresses (`0.0.0.0`, `::`), this is the loopback address.
     pub fn url(&self) -> String {
-        let ip = match self.ip {
-            IpAddr::V4(ip) if ip.is_unspecified() => IpAddr::V4(Ipv4Addr::LOCALHOST),
-            IpAddr::V6(ip) if ip.is_unspecified() => IpAddr::V6(Ipv6Addr::LOCALHOST),
-            ip => ip,
+        let host = match &self.host {
+            Host::Ip(IpAddr::V4(Ipv4Addr::UNSPECIFIED)) => &Ipv4Addr::LOCALHOST.into(),
+            Host::Ip(IpAddr::V6(Ipv6Addr::UNSPECIFIED)) => &Host::Ip(Ipv6Addr::LOCALHOST.into()),
+            host => host,
         };
-        format!("http://{}", SocketAddr::new(ip, self.port))
+        format!("http://{}", host.with_port(self.port))
     }
 
-    /// Returns its address for other replicas.
-    pub fn address(&self) -> SocketAddr {
-        SocketAddr::new(self.ip, self.port)
+    /// Returns its host and port, such as `127.0.0.1:8011`.
+    pub fn address(&self) -> String {
+        self.host.with_port(self.port)
     }
 
-    /// Returns the address that it listens on: its own, or all addresses if no interface has its own. The public addresses of
-    /// many cloud machines are translated.
-    pub fn listen_address(&self) -> SocketAddr {
-        let all = match self.ip {
-            IpAddr::V4(_) => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
-            IpAddr::V6(_) => IpAddr::V6(Ipv6Addr::UNSPECIFIED),
+    /// Returns the address that it listens on: its own, if an interface has that. Otherwise a shop that `spans_machines` listens
+    /// on all addresses, because the public addresses of many cloud machines are translated.
+    pub fn listen_address(&self, spans_machines: bool) -> SocketAddr {
+        let addresses = self.host.addresses();
+        // Debian gives a machine's own name the address 127.0.1.1, which other machines can't reach.
+        let is_out_of_reach = |ip: &IpAddr| spans_machines && self.host.is_name() && ip.is_loopback();
+        let own = addresses.iter().find(|ip| is_address_here(**ip) && !is_out_of_reach(ip));
+        let ip = match (own, addresses.first()) {
+            (Some(own), _) => *own,
+            (None, Some(first)) if !spans_machines => *first,
+            (None, Some(IpAddr::V6(_))) => Ipv6Addr::UNSPECIFIED.into(),
+            (None, Some(IpAddr::V4(_)) | None) => Ipv4Addr::UNSPECIFIED.into(),
         };
-        SocketAddr::new(if self.is_here() { self.ip } else { all }, self.port)
+        SocketAddr::new(ip, self.port)
     }
 
     /// Whether its address belongs to this machine.
     pub fn is_here(&self) -> bool {
-        is_address_here(self.ip)
+        self.host.is_here()
     }
-}
-
-/// Whether an interface of this machine has this address.
-pub(crate) fn is_address_here(ip: IpAddr) -> bool {
-    // Binding works only for addresses of this machine. Nothing is sent.
-    UdpSocket::bind((ip, 0)).is_ok()
 }
 
 /// All members of the cluster: at least one of each required tier, with different names and addresses.
@@ -135,7 +137,19 @@ impl Roster {
         self.members.iter().find(|member| member.name.as_str() == name)
     }
 
-    /// Whether the replicas are on several machines.
+    /// Looks up all names of replicas at the same time, and returns the replicas whose name has no address. Blocks.
+    pub fn look_up_names(&self) -> Vec<&Member> {
+        let names: BTreeSet<&Host> =
+            self.members.iter().map(|member| &member.host).filter(|host| host.is_name()).collect();
+        std::thread::scope(|scope| {
+            for name in names {
+                scope.spawn(move || name.look_up());
+            }
+        });
+        self.members.iter().filter(|member| member.host.addresses().is_empty()).collect()
+    }
+
+    /// Whether the replicas are on several machines. A name without an address counts as another machine.
     pub fn spans_machines(&self) -> bool {
         self.members.iter().any(|member| !member.is_here())
     }
@@ -163,6 +177,23 @@ impl Roster {
     /// Returns how the frontends get their certificate, if they do so by themselves.
     pub fn acme(&self) -> Option<AcmeSettings> {
         self.settings.public.acme()
+    }
+
+    /// Returns whether the frontends show their own certificate at the port of [`Self::url`]; `None` if `env.cfg` doesn't say.
+    pub fn listens_at_url(&self) -> Option<bool> {
+        self.settings.public.listens_at_url
+    }
+
+    /// Returns the ports at which the frontends listen together, besides their own.
+    pub fn public_ports(&self) -> Vec<u16> {
+        self.acme().into_iter().flat_map(|acme| acme.ports()).chain(self.own_https_port()).collect()
+    }
+
+    /// Port 80 stays free, because programs such as certbot need it to renew the certificate.
+    fn own_https_port(&self) -> Option<u16> {
+        let is_wanted = self.listens_at_url() == Some(true) && self.certificate().is_some();
+        let port = self.url().filter(|url| is_wanted && url.is_https())?.port();
+        self.members.iter().all(|member| member.port != port).then_some(port)
     }
 
     /// Returns the database in which the replicas of a tier share their data, if it is not in files of their own.
@@ -193,7 +224,7 @@ impl Roster {
     /// Returns a hash of all that replicas read only at their start, as 16 hexadecimal digits: the members, the membership source,
     /// the address, the use of HTTPS, the store and the trusted proxies.
     pub fn digest(&self) -> String {
-        let lines = self.members.iter().map(|Member { name, ip, port, .. }| format!("{name} {ip} {port}\n"));
+        let lines = self.members.iter().map(|Member { name, host, port, .. }| format!("{name} {host} {port}\n"));
         // The default adds nothing, so that the digest is the same as in versions without this setting.
         let membership = match &self.membership {
             MembershipSetting::Static => String::new(),
@@ -206,7 +237,8 @@ impl Roster {
         let proxies = if proxies.is_empty() { String::new() } else { format!("proxies {proxies}\n") };
         let url = self.url().map_or_else(String::new, |url| format!("url {url}\n"));
         let acme = self.acme().map_or_else(String::new, |acme| format!("acme {} {}\n", acme.directory, acme.http_port));
-        let text = lines.collect::<String>() + &membership + https + &store + &proxies + &url + &acme;
+        let listens = if self.own_https_port().is_some() { "listens at url\n" } else { "" };
+        let text = lines.collect::<String>() + &membership + https + &store + &proxies + &url + &acme + listens;
         blake3::hash(text.as_bytes()).to_hex()[..16].to_owned()
     }
 

@@ -7,7 +7,7 @@
 //! under a unique name and then *links* it to the final name, which succeeds for only one. All then read the final file. The
 //! comparison with a token from a caller is not here, because it must take constant time.
 
-use crate::Restore;
+use crate::{Paths, Restore};
 use std::fmt::{self, Write as _};
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read as _, Write as _};
@@ -47,13 +47,14 @@ pub struct Secrets {
 }
 
 impl Secrets {
-    /// Reads the secrets in `data_dir`. The first process creates them.
+    /// Reads the secrets of `data_dir`, which are in [`Paths::secrets`]. The first process creates them.
     ///
     /// Several processes may do this at the same time; all get the same result.
     ///
     /// # Errors
     /// [`SecretsError`] with the file and the remedy.
     pub fn open(data_dir: &Path) -> Result<Self, SecretsError> {
+        let data_dir = &Paths::new(data_dir).secrets();
         fs::create_dir_all(data_dir).map_err(|reason| SecretsError::io("create", data_dir, reason))?;
 
         let path = data_dir.join(ID_FILE);
@@ -81,7 +82,7 @@ impl Secrets {
 
     /// Reads [`Self::restore`] alone, and creates nothing.
     pub fn last_restore(data_dir: &Path) -> Result<Option<Restore>, SecretsError> {
-        Ok(read_restores(data_dir)?.pop())
+        Ok(read_restores(&Paths::new(data_dir).secrets())?.pop())
     }
 
     /// Replaces one secret in `data_dir`. The others stay. No process of the cluster may run.
@@ -90,6 +91,7 @@ impl Secrets {
     /// [`SecretsError`] with the file and the remedy.
     pub fn replace(data_dir: &Path, which: Replaceable) -> Result<(), SecretsError> {
         let current = Self::open(data_dir)?;
+        let data_dir = &Paths::new(data_dir).secrets();
         if which == Replaceable::Replicas {
             create_if_missing(data_dir, SIGNING_FILE, || Ok(current.signing.0.clone()))?;
             create_if_missing(data_dir, NAMES_FILE, || Ok(current.names.0.clone()))?;

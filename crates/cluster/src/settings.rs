@@ -117,7 +117,11 @@ impl Draft {
     }
 
     /// Returns the mistake in the combination of the keys, with its line.
-    pub(crate) fn check(&self, spans_machines: bool, ports: &[u16]) -> Option<(Option<usize>, Mistake)> {
+    pub(crate) fn check(
+        &self,
+        spans_machines: impl FnOnce() -> bool,
+        ports: &[u16],
+    ) -> Option<(Option<usize>, Mistake)> {
         if let Some(advice) = self.public.acme_obstacle(self.values.contains_key(CERTIFICATE), spans_machines, ports) {
             return Some((Some(self.values[ACME].0), Mistake::Invalid { key: ACME, value: "on".into(), advice }));
         }

@@ -1,7 +1,7 @@
 //! The keys of `env.cfg` for a shop that runs unattended: backups, alarms, webhooks, and the proxies in front of it.
 
 use crate::mistakes::{Mistake, excerpt};
-use crate::{BucketField, BucketSettings};
+use crate::{BucketField, BucketSettings, Host};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use ipnet::IpNet;
 use std::fmt;
@@ -135,23 +135,53 @@ impl fmt::Debug for Confidential {
 
 /// The proxies on other machines whose headers a frontend believes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct TrustedProxies(Vec<IpNet>);
+pub struct TrustedProxies(Vec<Proxy>);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Proxy {
+    Network(IpNet),
+    Name(Host),
+}
 
 impl TrustedProxies {
-    /// Whether this is the address of one of them.
+    /// Whether this is the address of one of them. A name has the addresses that [`Self::look_up_names`] found last.
     pub fn contains(&self, ip: IpAddr) -> bool {
-        self.0.iter().any(|network| network.contains(&ip.to_canonical()))
+        let ip = ip.to_canonical();
+        self.0.iter().any(|proxy| match proxy {
+            Proxy::Network(network) => network.contains(&ip),
+            Proxy::Name(name) => name.known_addresses().is_some_and(|addresses| addresses.contains(&ip)),
+        })
     }
 
     /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
+
+    pub fn has_names(&self) -> bool {
+        self.names().next().is_some()
+    }
+
+    /// Looks up their names, and returns those without an address. Blocks.
+    pub fn look_up_names(&self) -> Vec<Host> {
+        self.names().filter(|name| name.look_up().is_empty()).cloned().collect()
+    }
+
+    fn names(&self) -> impl Iterator<Item = &Host> {
+        self.0.iter().filter_map(|proxy| match proxy {
+            Proxy::Network(_) => None,
+            Proxy::Name(name) => Some(name),
+        })
+    }
 }
 
 impl fmt::Display for TrustedProxies {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0.iter().map(ToString::to_string).collect::<Vec<_>>().join(","))
+        let text = |proxy: &Proxy| match proxy {
+            Proxy::Network(network) => network.to_string(),
+            Proxy::Name(name) => name.to_string(),
+        };
+        f.write_str(&self.0.iter().map(text).collect::<Vec<_>>().join(","))
     }
 }
 
@@ -200,9 +230,10 @@ impl UnattendedSettings {
             WEBHOOK_SECRET if webhook_key(value).is_none() => return Err(Mistake::NotAWebhookSecret),
             WEBHOOK_SECRET => self.webhook_secret = Some(Confidential(value.to_owned())),
             TRUSTED_PROXIES => {
-                let networks: Option<Vec<IpNet>> = items(value).map(network).collect();
-                let advice = "list addresses or networks separated by commas, such as 192.0.2.10,10.88.0.0/16";
-                self.trusted_proxies = TrustedProxies(networks.ok_or_else(|| invalid(advice))?);
+                let proxies: Option<Vec<Proxy>> = items(value).map(proxy).collect();
+                let advice =
+                    "list addresses, networks or host names separated by commas, such as 192.0.2.10,10.88.0.0/16";
+                self.trusted_proxies = TrustedProxies(proxies.ok_or_else(|| invalid(advice))?);
             }
             _ => {
                 if let Some(field) = BucketField::from_key(key) {
@@ -219,8 +250,14 @@ fn items(list: &str) -> impl Iterator<Item = &str> {
     list.split([',', ' ', '\t']).filter(|item| !item.is_empty())
 }
 
-fn network(text: &str) -> Option<IpNet> {
-    text.parse().ok().or_else(|| text.parse::<IpAddr>().ok().map(|ip| ip.to_canonical().into()))
+fn proxy(text: &str) -> Option<Proxy> {
+    if let Ok(network) = text.parse() {
+        return Some(Proxy::Network(network));
+    }
+    Some(match text.parse().ok()? {
+        Host::Ip(ip) => Proxy::Network(ip.into()),
+        name @ Host::Name(_) => Proxy::Name(name),
+    })
 }
 
 fn is_web_url(text: &str) -> bool {
@@ -285,7 +322,7 @@ mod tests {
             "alarm_after=soon",
             "alarm_url=hc-ping.example/HIDDEN",
             "heartbeat_url=file:///HIDDEN",
-            "trusted_proxies=proxy.example",
+            "trusted_proxies=proxy.example:80",
         ] {
             let error = parse(line).expect_err(line);
             let key = line.split('=').next().expect("a key");

@@ -55,6 +55,7 @@ pub mod supplier;
 pub mod supply;
 pub mod tax;
 pub mod till;
+pub mod timeouts;
 pub mod topic;
 pub mod tracking;
 mod uncertainty;

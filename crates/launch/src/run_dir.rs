@@ -96,6 +96,14 @@ impl RunDir {
         write_whole(&self.directory.join(format!("{}.address", member.name)), &address(member))
     }
 
+    /// Returns a replica with the address at which it was started.
+    pub fn started_member(&self, name: &ReplicaName) -> Option<Member> {
+        let address = read(&self.directory.join(format!("{name}.address")))?;
+        let (host, port) = address.trim().split_once(' ')?;
+        let (host, port) = (host.parse().ok()?, port.parse().ok()?);
+        Some(Member { name: name.clone(), tier: name.tier(), letter: name.letter(), host, port })
+    }
+
     /// Returns the address at which a replica was started, if it differs from the one in `env.cfg`.
     pub fn other_address(&self, member: &Member) -> Option<String> {
         let started = read(&self.directory.join(format!("{}.address", member.name)))?;
@@ -145,7 +153,7 @@ pub fn running_shops() -> BTreeSet<(PathBuf, PathBuf)> {
 }
 
 fn address(member: &Member) -> String {
-    format!("{} {}", member.ip, member.port)
+    format!("{} {}", member.host, member.port)
 }
 
 /// Replaces a file in one step: a reader never sees half a number.

@@ -4,9 +4,8 @@
 //! only one valid format, and must agree with `env.cfg`.
 
 use crate::boot::BootId;
-use cluster::{ClusterId, Member, ReplicaName, Tier};
+use cluster::{ClusterId, Host, Member, ReplicaName, Tier};
 use serde::{Deserialize, Serialize};
-use std::net::IpAddr;
 
 /// Maximum length of a node name, in bytes. Names of members are shorter.
 pub(crate) const MAX_NAME_LENGTH: usize = 64;
@@ -43,44 +42,44 @@ impl std::fmt::Display for NodeName {
 }
 
 /// The data of a member's node, as JSON. Later versions may add fields, which this one ignores.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Address {
-    address: IpAddr,
+    address: Host,
     port: u16,
 }
 
 impl Address {
-    pub(crate) fn new(address: IpAddr, port: u16) -> Self {
+    pub(crate) fn new(address: Host, port: u16) -> Self {
         Self { address, port }
     }
 
     /// Returns the address of `member`.
     pub(crate) fn from_member(member: &Member) -> Self {
-        Self { address: member.ip, port: member.port }
+        Self { address: member.host.clone(), port: member.port }
     }
 
     /// Returns the replica with this name at this address.
     pub(crate) fn member(self, name: &ReplicaName) -> Member {
         let Self { address, port } = self;
-        Member { tier: name.tier(), letter: name.letter(), name: name.clone(), ip: address, port }
+        Member { tier: name.tier(), letter: name.letter(), name: name.clone(), host: address, port }
     }
 
     /// Parses the data of a node; `None` if it is invalid.
     pub(crate) fn parse(data: &[u8]) -> Option<Self> {
         let address: Option<Self> = if data.len() > MAX_DATA { None } else { serde_json::from_slice(data).ok() };
-        address
-            .filter(|address| address.port != 0 && !address.address.is_unspecified() && !address.address.is_multicast())
+        let is_for_many = |host: &Host| matches!(host, Host::Ip(ip) if ip.is_unspecified() || ip.is_multicast());
+        address.filter(|address| address.port != 0 && !is_for_many(&address.address))
     }
 
     /// Formats the data of a node.
-    pub(crate) fn to_json(self) -> Vec<u8> {
-        serde_json::to_vec(&self).expect("an address has a JSON form")
+    pub(crate) fn to_json(&self) -> Vec<u8> {
+        serde_json::to_vec(self).expect("an address has a JSON form")
     }
 }
 
 impl std::fmt::Display for Address {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}", std::net::SocketAddr::new(self.address, self.port))
+        f.write_str(&self.address.with_port(self.port))
     }
 }
 
@@ -96,7 +95,7 @@ pub(crate) mod tests {
     pub(crate) fn member(name: &str) -> Member {
         let name: ReplicaName = name.parse().expect("a name");
         let port = 8000 + u16::try_from(u32::from(name.letter())).expect("a letter");
-        Member { tier: name.tier(), letter: name.letter(), name, ip: Ipv4Addr::LOCALHOST.into(), port }
+        Member { tier: name.tier(), letter: name.letter(), name, host: Ipv4Addr::LOCALHOST.into(), port }
     }
 
     /// Returns three members.
@@ -158,7 +157,7 @@ pub(crate) mod tests {
             r#"{"address":"127.0.0.1","port":65536}"#,
             r#"{"address":"127.0.0.1","port":0}"#,
             r#"{"address":"0.0.0.0","port":1}"#,
-            r#"{"address":"example.org","port":1}"#,
+            r#"{"address":"example.org/path","port":1}"#,
             r#"{"address":"127.0.0.1","port":1,"port":2}"#,
             r#"{"address":"127.0.0.1","port":1}x"#,
         ] {

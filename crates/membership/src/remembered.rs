@@ -11,7 +11,6 @@ use cluster::ClusterId;
 use serde::{Deserialize, Serialize};
 use std::fs::{self, File};
 use std::io::{self, Read as _, Write as _};
-use std::net::IpAddr;
 use std::path::Path;
 
 /// Maximum length of a valid file, in bytes.
@@ -27,7 +26,7 @@ struct List {
 #[derive(Serialize, Deserialize)]
 struct Entry {
     name: String,
-    address: IpAddr,
+    address: cluster::Host,
     port: u16,
     boot: Option<String>,
 }
@@ -52,7 +51,7 @@ pub(crate) fn load(path: &Path, cluster: ClusterId, accepted: &AcceptedReplicas)
         return Err("it belongs to another cluster".to_owned());
     }
     let find_saved = |entry: &Entry| {
-        let member = accepted.check(&entry.name.parse().ok()?, Address::new(entry.address, entry.port)).ok()?;
+        let member = accepted.check(&entry.name.parse().ok()?, Address::new(entry.address.clone(), entry.port)).ok()?;
         let boot = entry.boot.as_ref().and_then(|boot| boot.parse::<BootId>().ok());
         Some(ListedMember { member, boot })
     };
@@ -64,7 +63,7 @@ pub(crate) fn load(path: &Path, cluster: ClusterId, accepted: &AcceptedReplicas)
 pub(crate) fn save(path: &Path, cluster: ClusterId, view: &View) -> io::Result<()> {
     let entry = |ListedMember { member, boot }: &ListedMember| Entry {
         name: member.name.to_string(),
-        address: member.ip,
+        address: member.host.clone(),
         port: member.port,
         boot: boot.as_ref().map(ToString::to_string),
     };

@@ -12,15 +12,12 @@
 use crate::{Pace, PurchaseRequests};
 use domain::order::{Outcome, Receipt};
 use domain::sale::Refused;
-use domain::{Problem, ProblemKind, VisitorLimit};
+use domain::{Problem, ProblemKind, VisitorLimit, timeouts};
 use std::collections::VecDeque;
 use std::time::Duration;
 
 /// Maximum time after the start at which a purchase still waits for a replica.
 const MAX_WAIT: Duration = Duration::from_millis(800);
-/// The age after which a purchase is no longer sent to any replica. Otherwise a frontend that wakes from a long pause
-/// could buy for a customer who has since been refused elsewhere, and has left.
-const MAX_AGE: Duration = Duration::from_secs(10);
 /// HTTP status of a replica whose disk is full.
 const NO_ROOM: u16 = 507;
 
@@ -130,6 +127,11 @@ impl<R: Clone> Buying<R> {
         (buying, step)
     }
 
+    /// Returns the replicas that would be asked if the current one didn't answer.
+    pub fn alternatives(&self) -> impl Iterator<Item = &R> {
+        self.to_ask.iter()
+    }
+
     /// Handles an answer, `elapsed` after the start.
     pub fn answered(&mut self, outcome: Outcome, elapsed: Duration) -> BuyingStep<R> {
         let refused = match outcome {
@@ -194,7 +196,8 @@ impl<R: Clone> Buying<R> {
     }
 
     fn next(&mut self, elapsed: Duration) -> BuyingStep<R> {
-        if elapsed > MAX_AGE {
+        // A frontend that wakes from a long pause must not buy for a customer who was refused elsewhere, and has left.
+        if elapsed > timeouts::PURCHASE {
             return self.give_up();
         }
         let Failures { unreachable, uncertain, refused, full: _ } = &self.failures;
@@ -283,7 +286,7 @@ mod tests {
     #[test]
     fn a_suspended_frontend_asks_no_other_replica_for_a_customer_who_has_left() {
         let (mut buying, _) = Buying::begin(vec!["A", "B"]);
-        let step = buying.unanswered(false, true, "A is silent".into(), MAX_AGE * 2);
+        let step = buying.unanswered(false, true, "A is silent".into(), timeouts::PURCHASE * 2);
         assert_eq!(step, BuyingStep::Done(Err(PurchaseError::Uncertain("A is silent".into()))));
     }
 

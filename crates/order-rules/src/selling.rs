@@ -8,8 +8,8 @@
 //! most. A *patient* sale travels alone, and can afford to wait while the catalog that owns the last copies restarts.
 
 use crate::Pace;
-use domain::Uncertainty;
 use domain::sale::{CommittedSale, Refused};
+use domain::{Uncertainty, timeouts};
 use std::collections::VecDeque;
 use std::time::Duration;
 
@@ -17,19 +17,10 @@ use std::time::Duration;
 const MAX_WAIT: Duration = Duration::from_millis(3200);
 /// Time within which a probe notices that a replica has returned.
 const PROBE_WAIT: Duration = Duration::from_millis(200);
-/// Maximum wait if no catalog is up. The frontend may have to ask two order replicas, and gets an answer within a second.
+/// Maximum wait if all catalogs are gone. It is short, because the frontend then asks the next order replica, which waits too.
 const MAX_CATALOG_WAIT: Duration = Duration::from_millis(250);
 /// Delay between two rounds of a sale that may wait.
 const PAUSE: Duration = Duration::from_millis(100);
-
-/// Maximum time after the start at which another catalog is asked: every frontend has stopped waiting by then. An order
-/// replica must not buy for customers who have left, and who may have been refused elsewhere.
-const fn max_age(pace: Pace) -> Duration {
-    match pace {
-        Pace::Quick => Duration::from_millis(1500),
-        Pace::Patient => Duration::from_millis(4500),
-    }
-}
 
 /// The next step of the driver.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,6 +57,8 @@ impl Wait {
 pub struct Selling<R> {
     pace: Pace,
     rounds: u32,
+    /// When the first round ended. Waiting counts from there, so that slow answers don't use it up.
+    first_wait: Option<Duration>,
     to_ask: VecDeque<R>,
     last_refusal: Refused,
     doubt: Uncertainty,
@@ -77,12 +70,18 @@ impl<R> Selling<R> {
         let mut selling = Self {
             pace,
             rounds: 0,
+            first_wait: None,
             to_ask: ranked.into(),
             last_refusal: no_catalog_answered(),
             doubt: Uncertainty::default(),
         };
         let step = selling.next(Duration::ZERO);
         (selling, step)
+    }
+
+    /// Returns the catalogs that would be asked if the current one didn't answer.
+    pub fn alternatives(&self) -> impl Iterator<Item = &R> {
+        self.to_ask.iter()
     }
 
     /// Handles an answer, `elapsed` after the start.
@@ -123,13 +122,14 @@ impl<R> Selling<R> {
     }
 
     fn next(&mut self, elapsed: Duration) -> SellingStep<R> {
-        if elapsed > max_age(self.pace) {
+        // Every frontend has stopped waiting by then, and the customer may have been refused elsewhere.
+        if elapsed > timeouts::PURCHASE {
             return self.give_up();
         }
         if let Some(catalog) = self.to_ask.pop_front() {
             return SellingStep::Ask(catalog);
         }
-        let left = MAX_WAIT.saturating_sub(elapsed);
+        let left = (*self.first_wait.get_or_insert(elapsed) + MAX_WAIT).saturating_sub(elapsed);
         let more = match self.pace {
             Pace::Quick => self.rounds == 0,
             Pace::Patient => !left.is_zero(),
@@ -183,7 +183,7 @@ mod tests {
     fn a_suspended_order_replica_asks_no_other_catalog_for_a_customer_who_has_left() {
         for pace in [Pace::Quick, Pace::Patient] {
             let (mut selling, _) = Selling::begin(pace, vec!["A", "B"]);
-            let step = selling.unanswered(false, "A broke off".into(), max_age(pace) * 2);
+            let step = selling.unanswered(false, "A broke off".into(), timeouts::PURCHASE * 2);
             assert_eq!(step, SellingStep::Done(Err(Refused::Unsure { reason: "A broke off".into() })));
         }
     }

@@ -66,7 +66,7 @@ impl Standing {
         if self.is_shared || !self.has_rows {
             return Ok(());
         }
-        let file = place.paths.root().join(Restore::FILE);
+        let file = place.paths.secrets().join(Restore::FILE);
         match self.generation.cmp(&generation(&place.paths)?) {
             Ordering::Equal => Ok(()),
             Ordering::Less => Err(Fatal::Usage(format!(
@@ -124,7 +124,7 @@ impl Objection {
                  addresses can't be read. Copy cluster.id, cluster.token and all other .token files (names.token, if \
                  the shop has one) to that directory from a backup or another of the shop's machines, replacing the \
                  existing files. If they are lost for good, see `bookend secrets accept --help`",
-                place.paths.root().display()
+                place.paths.secrets().display()
             ),
         })
     }
@@ -146,7 +146,7 @@ pub(crate) fn fingerprint(secret: &Token) -> String {
 
 /// Reads the secret on which the data of customers depends. Creates no secrets if it is missing: they would be wrong ones.
 pub(crate) fn existing_secret(paths: &Paths) -> Result<Option<Token>, Fatal> {
-    if !NAME_SECRETS.iter().any(|name| paths.root().join(name).exists()) {
+    if !NAME_SECRETS.iter().any(|name| paths.secrets().join(name).exists()) {
         return Ok(None);
     }
     let secrets = Secrets::open(paths.root()).map_err(|error| Fatal::Usage(error.to_string()))?;

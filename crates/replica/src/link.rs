@@ -19,6 +19,7 @@
 use crate::http::{HeadsReport, MAX_ENTRIES, Pull, Push, Pushed};
 use crate::{Published, Replica, Stored, WriteError, store};
 use cluster::Member;
+use domain::timeouts;
 use journal::{ActorId, Frozen, Heads, Held, Run};
 use serve::{CallError, Caller, Fleet, task};
 use sql::Data;
@@ -29,7 +30,6 @@ use wire::readiness::JournalDetail;
 
 /// Time between two comparisons of heads.
 const INTERVAL: Duration = Duration::from_secs(1);
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// A peer with this many missing entries is catching up, and no purchase waits for its copy.
 const FAR_BEHIND: u64 = 2000;
 
@@ -106,6 +106,11 @@ impl<M: Stored> Links<M> {
         self.fleet.members().iter().filter(near).map(|peer| peer.name.to_string()).collect()
     }
 
+    /// Returns how long a change should wait for the copies of those peers.
+    pub fn copy_wait(&self) -> Duration {
+        timeouts::copy_wait(self.fleet.round_trip())
+    }
+
     pub fn ready_peers(&self) -> Vec<Member> {
         self.fleet.ready()
     }
@@ -142,6 +147,11 @@ impl<M: Stored> Links<M> {
         self.catch_up(peer, None).await
     }
 
+    /// Like [`Self::catch_up_with`], for a caller that can go on without a peer that doesn't answer probes.
+    pub async fn catch_up_unless_silent(&self, peer: &Member) -> Result<(), CatchUpError> {
+        self.fleet.while_up(peer, self.catch_up_with(peer)).await
+    }
+
     /// Like [`Self::catch_up_with`], for every peer.
     pub async fn catch_up_with_all(&self) -> Result<(), CatchUpError> {
         for peer in self.fleet.members() {
@@ -158,7 +168,7 @@ impl<M: Stored> Links<M> {
     async fn catch_up(&self, peer: &Member, earlier: Option<&Published>) -> Result<(), CatchUpError> {
         let name = peer.name.as_str();
         let report_count = self.replica.report_count(name);
-        let report: HeadsReport = self.caller.get(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;
+        let report: HeadsReport = self.caller.get(peer, paths::JOURNAL_HEADS, timeouts::REQUEST).await?;
         // The peer may be back although the fleet has not noticed yet.
         self.fleet.worked(&peer.name);
         let theirs = &report.held.heads;
@@ -198,7 +208,7 @@ impl<M: Stored> Links<M> {
                 return Ok(());
             }
             let pull = Pull { held: before.held.pull_positions() };
-            let runs: Vec<Run> = self.caller.post(peer, paths::PULL_JOURNAL, &pull, REQUEST_TIMEOUT).await?;
+            let runs: Vec<Run> = self.caller.post(peer, paths::PULL_JOURNAL, &pull, timeouts::REQUEST).await?;
             if let Err(error) = self.replica.absorb(runs).await {
                 tracing::warn!(peer = %peer.name, %error, "can't store the peer's journal entries");
                 return Err(error.into());
@@ -272,7 +282,7 @@ impl<M: Stored> Links<M> {
             return Ok(PushResult::NoProgress);
         }
         let push = Push { runs };
-        let pushed: Pushed = self.caller.put(peer, self.pushes.path, &push, REQUEST_TIMEOUT).await?;
+        let pushed: Pushed = self.caller.put(peer, self.pushes.path, &push, timeouts::REQUEST).await?;
         self.replica.report(name, pushed.me, |reach| reach.report(name, &pushed.heads));
         let has_grown = |run: &Run| self.replica.held_by(name, run.actor) > run.after.seq;
         Ok(if push.runs.iter().any(has_grown) { PushResult::Accepted } else { PushResult::NoProgress })

@@ -11,7 +11,7 @@ use rusqlite::Connection;
 use serve::{ClassicRefusal, Refusal};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, oneshot, watch};
 
 /// Maximum time that a read waits for the synchronous standbys.
@@ -51,7 +51,7 @@ pub enum WriteError {
     /// The shared database gave no answer to the commit. The batch may be written.
     #[error("the database did not respond, but the change may have been saved: {0}")]
     Unsure(String),
-    /// The queue is full.
+    /// The queue is full, or the command's deadline has passed in it.
     #[error("the write queue is full; try again in a moment")]
     Busy,
     #[error("this replica is stopping")]
@@ -155,8 +155,13 @@ impl<M: Stored> Clone for Replica<M> {
 impl<M: Stored> Replica<M> {
     /// Executes a command; returns when its batch is on disk.
     pub async fn execute(&self, command: Command<M>) -> Result<Reply<M>, WriteError> {
+        self.execute_before(command, None).await
+    }
+
+    /// Like [`Self::execute`], but refuses the command if it is still in the queue at the `deadline`.
+    pub async fn execute_before(&self, command: Command<M>, deadline: Option<Instant>) -> Result<Reply<M>, WriteError> {
         let (answer, answered) = oneshot::channel();
-        self.enqueue(Work::Command(command, answer))?;
+        self.enqueue(Work::Command(command, deadline, answer))?;
         answered.await.unwrap_or(Err(WriteError::Stopping))
     }
 

@@ -7,6 +7,7 @@ use crate::replica::{Peers, Published, Replica};
 use crate::restore::RestoreWatch;
 use crate::{Database, Journalled, OpenError, SizeLimit, Stored, shared, store, witness::WitnessFile, writer::Writer};
 use cluster::{Member, Paths, StoreAddress};
+use domain::timeouts;
 use futures::future::join_all;
 use journal::{ActorId, Rejoin, Sighting, Tail, Verdict, Witness, judge, rejoin};
 use rusqlite::Connection;
@@ -25,9 +26,6 @@ pub(crate) const QUEUE_LENGTH: usize = 16_384;
 pub(crate) const TAIL_LENGTH: usize = 8000;
 /// Maximum wait for all members, if the files do not prove which actor this is.
 const MAX_WAIT: Duration = Duration::from_secs(15);
-const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
-/// Timeout of an order replica's report. It first finishes current purchases, and some of those may wait for this replica.
-const EVIDENCE_TIMEOUT: Duration = Duration::from_secs(7);
 
 /// The parameters of a start.
 pub struct Setup {
@@ -244,7 +242,7 @@ async fn all_members_agree(
     let member_count = setup.peers.len() + setup.evidence.len();
     while answers.len() < member_count && began.elapsed() < MAX_WAIT {
         for peer in &setup.peers {
-            if let Ok(report) = caller.get::<HeadsReport>(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await {
+            if let Ok(report) = caller.get::<HeadsReport>(peer, paths::JOURNAL_HEADS, timeouts::REQUEST).await {
                 let sighting = Sighting::from_peer(actor, &snapshot.held, &report.held, hash_at);
                 answers.insert(peer.name.to_string(), sighting);
             }
@@ -252,7 +250,7 @@ async fn all_members_agree(
         let silent = setup.evidence.iter().filter(|member| !answers.contains_key(member.name.as_str()));
         let ask = |member| async move {
             let path = paths::evidence(actor);
-            (member, caller.get::<Evidence>(member, &path, EVIDENCE_TIMEOUT).await)
+            (member, caller.get::<Evidence>(member, &path, timeouts::AFTER_PURCHASES).await)
         };
         for (member, answer) in join_all(silent.map(ask).collect::<Vec<_>>()).await {
             if let Ok(evidence) = answer {

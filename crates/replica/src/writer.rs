@@ -44,7 +44,8 @@ pub(crate) type Answer<T> = oneshot::Sender<Result<T, WriteError>>;
 
 /// One item of the writer's queue.
 pub(crate) enum Work<M: Stored> {
-    Command(Command<M>, Answer<Reply<M>>),
+    /// Execute a command, unless its deadline has passed.
+    Command(Command<M>, Option<Instant>, Answer<Reply<M>>),
     /// Store journal entries that were received from a peer.
     Absorb(Vec<Run>, Answer<()>),
     /// Stop accepting an actor's entries, because its journal has forked. Contains the reason.
@@ -289,7 +290,10 @@ impl<M: Stored> Batch<M> {
         };
         for work in work {
             match work {
-                Work::Command(command, caller) => {
+                Work::Command(_, Some(deadline), caller) if deadline <= Instant::now() => {
+                    drop(caller.send(Err(WriteError::Busy)));
+                }
+                Work::Command(command, _, caller) => {
                     batch.commands.push(command);
                     batch.callers.push(caller);
                 }

@@ -109,7 +109,7 @@ where
             }
         };
         request_id::with_request_id(id.clone(), async move {
-            let mut response = answer
+            let mut response = crate::expiry::with_arrival(started, answer)
                 .await
                 .inspect_err(log_middleware_error)
                 .map(|response| restyle(response.map_into_boxed_body()))?;

@@ -6,9 +6,11 @@
 //!
 //! A request that is not urgent can wait a moment for the next call, and so needs no call and no commit of its own.
 
-use crate::caller::{CallError, Caller};
+use crate::caller::{Attempt, CallError, Caller};
+use crate::expiry;
 use crate::request_id::{self, RequestId};
 use cluster::Member;
+use domain::timeouts::{self, Patience};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::fmt;
@@ -22,13 +24,17 @@ use tokio::time::{Instant, timeout_at};
 const BUSY_BATCH: usize = 4;
 /// Time for which the next batch then waits. Those callers return together, and the first would otherwise get a call of its own.
 const GATHER_TIME: Duration = Duration::from_millis(2);
+/// A call has the earliest deadline of its requests. So those with less time than this get a call of their own.
+const SHORT_OF_TIME: Duration = Duration::from_secs(timeouts::PURCHASE.as_secs() / 2);
+/// A request with less time than this is not sent at all.
+const MIN_TIME_LEFT: Duration = Duration::from_millis(500);
 
 /// The limits of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BatchLimits {
     /// Maximum requests per call.
     pub batch: usize,
-    /// Maximum concurrent calls.
+    /// Maximum concurrent calls, not counting those that are overdue.
     pub in_flight: usize,
     /// Maximum queued requests; one more is [`CallError::Busy`].
     pub queue: usize,
@@ -38,7 +44,7 @@ pub struct BatchLimits {
 
 impl Default for BatchLimits {
     fn default() -> Self {
-        Self { batch: 512, in_flight: 2, queue: 4096, deadline: Duration::from_secs(2) }
+        Self { batch: 512, in_flight: 2, queue: 4096, deadline: timeouts::REQUEST }
     }
 }
 
@@ -58,6 +64,8 @@ struct QueuedRequest<Q, A> {
     /// Set by the call that takes the request, or by the caller when it gives up before that.
     taken: Arc<AtomicBool>,
     request_id: Option<RequestId>,
+    /// The deadline of the purchase that the request belongs to.
+    expiry: Option<std::time::Instant>,
     /// Until when it waits for other requests; `None` if it is urgent.
     due: Option<Instant>,
 }
@@ -127,8 +135,8 @@ where
     async fn enqueue(&self, request: Q, delay: Duration, taken: &Arc<AtomicBool>) -> Result<A, CallError> {
         let due = (!delay.is_zero()).then(|| Instant::now() + delay);
         let (answer, mut answered) = oneshot::channel();
-        let queued =
-            QueuedRequest { request, answer, taken: Arc::clone(taken), request_id: request_id::current(), due };
+        let (request_id, expiry) = (request_id::current(), expiry::deadline());
+        let queued = QueuedRequest { request, answer, taken: Arc::clone(taken), request_id, expiry, due };
         self.is_gathering.store(true, Ordering::Relaxed);
         // The queue is full or closed. Nothing was sent.
         self.queue.try_send(queued).map_err(|_| self.busy())?;
@@ -171,10 +179,26 @@ async fn dispatch<Q, A>(
         }
         is_gathering.store(false, Ordering::Relaxed);
         last_size = batch.len();
-        batch.retain(|queued| !queued.answer.is_closed() && !queued.taken.swap(true, Ordering::AcqRel));
-        if !batch.is_empty() {
-            tokio::spawn(send_batch(Arc::clone(&settings), batch, slot));
+        for late in batch.extract_if(.., |queued| queued.ends_within(MIN_TIME_LEFT)) {
+            late.reply(Err(CallError::Busy { to: settings.to.name.clone() }));
         }
+        batch.retain(|queued| !queued.answer.is_closed() && !queued.taken.swap(true, Ordering::AcqRel));
+        let hurried: Vec<_> = batch.extract_if(.., |queued| queued.ends_within(SHORT_OF_TIME)).collect();
+        let slot = Arc::new(slot);
+        for batch in [batch, hurried].into_iter().filter(|batch| !batch.is_empty()) {
+            tokio::spawn(send_batch(Arc::clone(&settings), batch, Arc::clone(&slot)));
+        }
+    }
+}
+
+impl<Q, A> QueuedRequest<Q, A> {
+    fn ends_within(&self, time: Duration) -> bool {
+        self.expiry.is_some_and(|expiry| expiry < std::time::Instant::now() + time)
+    }
+
+    fn reply(self, answer: Result<A, CallError>) {
+        // This fails only if the caller has dropped its future.
+        let _ = self.answer.send(answer);
     }
 }
 
@@ -193,37 +217,54 @@ async fn next_batch<Q, A>(waiting: &mut mpsc::Receiver<QueuedRequest<Q, A>>, lim
     batch
 }
 
-async fn send_batch<Q, A>(settings: Arc<CallSettings>, batch: Vec<QueuedRequest<Q, A>>, slot: OwnedSemaphorePermit)
-where
+async fn send_batch<Q, A>(
+    settings: Arc<CallSettings>,
+    mut batch: Vec<QueuedRequest<Q, A>>,
+    slot: Arc<OwnedSemaphorePermit>,
+) where
     Q: Serialize + Sync,
-    A: DeserializeOwned,
+    A: DeserializeOwned + Send,
 {
-    let id = batch_id(&batch);
-    let (requests, answers): (Vec<Q>, Vec<_>) = batch.into_iter().map(|queued| (queued.request, queued.answer)).unzip();
-    let outcome = request_id::with_request_id(id, settings.call(&requests)).await;
-    // Release the slot before the callers get their answers, so that their next requests can start at once.
-    drop(slot);
+    let mut outcome = {
+        let mut call = std::pin::pin!(settings.call(&batch, Attempt::First));
+        let patience = Patience::Request.with_round_trip(settings.caller.round_trip());
+        let early = tokio::time::timeout(patience, &mut call).await;
+        // Release the slot before the callers get their answers, so that their next requests can start at once. A call that hangs
+        // releases it too: its connection may be the only one that does.
+        drop(slot);
+        match early {
+            Ok(outcome) => outcome,
+            Err(_) => call.await,
+        }
+    };
+    if outcome.as_ref().is_err_and(CallError::has_expired) {
+        batch.retain(|queued| !queued.answer.is_closed());
+        if !batch.is_empty() {
+            outcome = settings.call(&batch, Attempt::Second).await;
+        }
+    }
     match outcome {
-        Ok(replies) => {
-            for (answer, reply) in answers.into_iter().zip(replies) {
-                // This fails only if the caller has dropped its future.
-                let _ = answer.send(Ok(reply));
-            }
-        }
-        Err(error) => {
-            for answer in answers {
-                let _ = answer.send(Err(error.clone()));
-            }
-        }
+        Ok(replies) => batch.into_iter().zip(replies).for_each(|(queued, reply)| queued.reply(Ok(reply))),
+        Err(error) => batch.into_iter().for_each(|queued| queued.reply(Err(error.clone()))),
     }
 }
 
 impl CallSettings {
-    async fn call<Q: Serialize + Sync, A: DeserializeOwned>(&self, requests: &[Q]) -> Result<Vec<A>, CallError> {
-        let queued = requests.len();
+    async fn call<Q: Serialize + Sync, A: DeserializeOwned + Send>(
+        &self,
+        batch: &[QueuedRequest<Q, A>],
+        attempt: Attempt,
+    ) -> Result<Vec<A>, CallError> {
+        let queued = batch.len();
         metrics::histogram!("lane_batch_size", "to" => self.to.name.to_string(), "path" => self.path.clone())
             .record(u32::try_from(queued).unwrap_or(u32::MAX));
-        let answers: Vec<A> = self.caller.post(&self.to, &self.path, requests, self.limits.deadline).await?;
+        let requests: Vec<&Q> = batch.iter().map(|queued| &queued.request).collect();
+        let call = self.caller.post_once(&self.to, &self.path, &requests, self.limits.deadline, attempt);
+        let call = request_id::with_request_id(batch_id(batch), call);
+        let answers: Vec<A> = match batch.iter().filter_map(|queued| queued.expiry).min() {
+            Some(deadline) => expiry::with_deadline(deadline, call).await?,
+            None => call.await?,
+        };
         if answers.len() == queued {
             return Ok(answers);
         }
@@ -280,7 +321,7 @@ mod tests {
     fn test_queue() -> (BatchQueue<u32, u32>, mpsc::Receiver<QueuedRequest<u32, u32>>) {
         let name: ReplicaName = "catalogA".parse().expect("a name");
         let (tier, letter) = (name.tier(), name.letter());
-        let to = Member { name, tier, letter, ip: Ipv4Addr::LOCALHOST.into(), port: 1 };
+        let to = Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port: 1 };
         let (queue, waiting) = mpsc::channel(4);
         (BatchQueue { to, deadline: DEADLINE, queue, is_gathering: std::sync::Arc::default() }, waiting)
     }

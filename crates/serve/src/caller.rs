@@ -2,32 +2,39 @@
 //! have had an effect.
 //!
 //! If an error is [`CallError::definite`], nothing happened and the caller may ask another replica. Otherwise it may only retry
-//! with the same key. Retries, the choice of a replica and batches are in `budget`, `fleet` and `batch_queue`.
+//! with the same key. Retries, the choice of a replica and batches are in `budget`, `fleet` and `batch_queue`, and the
+//! timeouts in [`domain::timeouts`].
 
+mod contacts;
 mod error;
+mod run_on;
 
 pub use error::CallError;
+pub(crate) use error::Failure;
 
 use crate::expiry::{self, Uptimes};
-use crate::fleet::Fleet;
 use crate::guard::{CLUSTER_HEADER, REPLICA_HEADER, RESTORE_HEADER};
+use crate::health::Ready;
 use crate::{request_id, tls};
 use bytes::Bytes;
 use cluster::{Member, ReplicaName, Secrets};
-use domain::ProblemKind;
+use contacts::Contacts;
+use domain::timeouts::{self, Patience};
 use futures::future::BoxFuture;
 use reqwest::header::{AUTHORIZATION, CONTENT_TYPE, HeaderMap, HeaderValue};
-use reqwest::{Client, Method, RequestBuilder, Response};
+use reqwest::{Method, RequestBuilder, Response};
+use run_on::RunOn;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// A call that yields the body of a successful response. It is boxed, because the code of an `async fn` is compiled again in each
 /// crate that awaits it.
 type Call<'a> = BoxFuture<'a, Result<Vec<u8>, CallError>>;
 
-/// Timeout for a connection. Replicas are on this machine or near it.
-const CONNECT_TIMEOUT: Duration = Duration::from_millis(250);
+/// Time between two checks whether a lost replica has answered a probe.
+const LOSS_CHECK_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Timeout of idle connections. It is shorter than the server's, so that the client closes them.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -41,11 +48,18 @@ const MAX_ANSWER_BYTES: usize = 64 * 1024 * 1024;
 /// Makes the calls of one replica. Clones share the connections.
 #[derive(Clone, Debug)]
 pub struct Caller {
-    http: Client,
+    contacts: Arc<Contacts>,
     /// Whether the replicas are on several machines, so that calls have to be encrypted.
     encrypts: bool,
     answer_bytes: usize,
     uptimes: Uptimes,
+}
+
+/// A request that has expired is sent a second time, if its caller still waits. Nothing was done the first time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Attempt {
+    First,
+    Second,
 }
 
 /// The status and body of any response, including errors.
@@ -67,17 +81,27 @@ impl Caller {
         if let Some(restore) = secrets.restore() {
             headers.insert(RESTORE_HEADER, restore.at_ms.into());
         }
-        let http = web_client::with_tls(tls::client(secrets))
-            .default_headers(headers)
-            .redirect(reqwest::redirect::Policy::none())
-            .tcp_nodelay(true)
-            .connect_timeout(CONNECT_TIMEOUT)
-            .pool_idle_timeout(IDLE_TIMEOUT)
-            .pool_max_idle_per_host(MAX_IDLE_CONNECTIONS)
-            .http1_only()
-            .build()
-            .expect("this client needs nothing from its surroundings");
-        Self { http, encrypts: secrets.encrypt, answer_bytes: MAX_ANSWER_BYTES, uptimes: Uptimes::default() }
+        let tls = tls::client(secrets);
+        // Each new connection looks its host name up again.
+        let new_client = move || {
+            web_client::with_tls(tls.clone())
+                .default_headers(headers.clone())
+                .redirect(reqwest::redirect::Policy::none())
+                .tcp_nodelay(true)
+                .connect_timeout(timeouts::CONNECT)
+                .pool_idle_timeout(IDLE_TIMEOUT)
+                .pool_max_idle_per_host(MAX_IDLE_CONNECTIONS)
+                .http1_only()
+                .build()
+                .expect("this client needs nothing from its surroundings")
+        };
+        let contacts = Arc::new(Contacts::new(new_client));
+        Self { contacts, encrypts: secrets.encrypt, answer_bytes: MAX_ANSWER_BYTES, uptimes: Uptimes::default() }
+    }
+
+    /// Returns the longest round trip to a replica that this client probes. It includes the delays of a busy machine.
+    pub fn round_trip(&self) -> Duration {
+        self.contacts.longest_round_trip()
     }
 
     /// Returns a client whose calls are encrypted in any case. The token goes only to replicas with a certificate of the cluster.
@@ -93,15 +117,15 @@ impl Caller {
         self
     }
 
-    /// Sends a GET for `path`, such as `/item/7?x=1`, to `to` and parses the response, all within `deadline`.
+    /// Sends a GET for `path`, such as `/item/7?x=1`, to `to` and parses the response. It times out after `deadline`.
     ///
     /// # Errors
     /// [`CallError`], which states whether another replica may help.
     pub async fn get<T: DeserializeOwned>(&self, to: &Member, path: &str, deadline: Duration) -> Result<T, CallError> {
-        parse_answer(to, &self.call(to, self.http.get(self.url(to, path)), deadline).await?)
+        parse_answer(to, &self.call(to, self.request(to, Method::GET, path), deadline).await?)
     }
 
-    /// Sends `body` to `path` of `to` by POST and parses the response, all within `deadline`.
+    /// Sends `body` to `path` of `to` by POST and parses the response. It times out after `deadline`.
     ///
     /// # Errors
     /// As [`Self::get`]. Unless it is [`CallError::definite`], the call may have had an effect.
@@ -115,7 +139,7 @@ impl Caller {
         parse_answer(to, &self.change(to, Method::POST, path, json_body(to, body)?, deadline).await?)
     }
 
-    /// Sends `body` to `path` of `to` by PUT and parses the response, all within `deadline`.
+    /// Sends `body` to `path` of `to` by PUT and parses the response. It times out after `deadline`.
     pub async fn put<B: Serialize + ?Sized, T: DeserializeOwned>(
         &self,
         to: &Member,
@@ -128,10 +152,10 @@ impl Caller {
 
     /// Sends a GET for `path` to `to` and returns the body without parsing it.
     pub async fn get_bytes(&self, to: &Member, path: &str, deadline: Duration) -> Result<Vec<u8>, CallError> {
-        self.call(to, self.http.get(self.url(to, path)), deadline).await
+        self.call(to, self.request(to, Method::GET, path), deadline).await
     }
 
-    /// Sends the bytes `body` to `path` of `to` by PUT and parses the response, all within `deadline`.
+    /// Sends the bytes `body` to `path` of `to` by PUT and parses the response. It times out after `deadline`.
     pub async fn put_bytes<T: DeserializeOwned>(
         &self,
         to: &Member,
@@ -140,44 +164,51 @@ impl Caller {
         deadline: Duration,
     ) -> Result<T, CallError> {
         let media = HeaderValue::from_static("application/octet-stream");
-        parse_answer(
-            to,
-            &self.call(to, self.http.put(self.url(to, path)).header(CONTENT_TYPE, media).body(body), deadline).await?,
-        )
+        let request = self.request(to, Method::PUT, path).header(CONTENT_TYPE, media).body(body);
+        parse_answer(to, &self.call(to, request, deadline).await?)
     }
 
-    /// Sends a DELETE for `path` to `to` and parses the response, all within `deadline`.
+    /// Sends a DELETE for `path` to `to` and parses the response. It times out after `deadline`.
     pub async fn delete<T: DeserializeOwned>(
         &self,
         to: &Member,
         path: &str,
         deadline: Duration,
     ) -> Result<T, CallError> {
-        parse_answer(to, &self.call(to, self.http.delete(self.url(to, path)), deadline).await?)
+        parse_answer(to, &self.call(to, self.request(to, Method::DELETE, path), deadline).await?)
     }
 
-    /// Returns the URL of `path` at `to`.
-    fn url(&self, to: &Member, path: &str) -> String {
+    fn request(&self, to: &Member, method: Method, path: &str) -> RequestBuilder {
         let url = to.url();
-        if self.encrypts { format!("{}{path}", url.replacen("http", "https", 1)) } else { format!("{url}{path}") }
+        // A name may come to lead anywhere, so only a certificate shows who would get the token.
+        let url = if self.encrypts || to.host.is_name() { url.replacen("http", "https", 1) } else { url };
+        let request = self.contacts.client(&to.name).request(method, url + path);
+        let request = match request_id::current() {
+            Some(id) => request.header(request_id::HEADER, id.as_str()),
+            None => request,
+        };
+        if crate::idle::wakes_others() { request } else { request.header(crate::idle::HEADER, 1) }
     }
 
-    /// Stores the uptime that `replica` has just reported.
-    pub(crate) fn heard_uptime(&self, replica: &ReplicaName, uptime_ms: u64) {
-        self.uptimes.heard(replica, uptime_ms);
+    pub(crate) fn contacts(&self) -> &Contacts {
+        &self.contacts
     }
 
-    /// Sends a GET for `path` to `to` and returns any response, including errors.
-    pub(crate) async fn get_any_status(
-        &self,
-        to: &Member,
-        path: &str,
-        deadline: Duration,
-    ) -> Result<Answer, CallError> {
-        self.exchange(to, self.http.get(self.url(to, path)), deadline).await
+    /// Parses the answer to a probe, and stores the uptime in it.
+    pub(crate) fn read_state(&self, to: &Member, answer: &Answer) -> Option<Ready> {
+        let state: Ready = serde_json::from_slice(&answer.body).ok()?;
+        if state.replica == to.name.as_str() {
+            self.uptimes.heard(&to.name, state.uptime_ms);
+        }
+        Some(state)
     }
 
-    /// Sends a request that `to` refuses after `deadline`: see [`crate::expiry`].
+    /// Asks for `/readyz`, even if the replica is lost, and returns any response.
+    pub(crate) async fn probe(&self, to: &Member) -> Result<Answer, Failure> {
+        exchange(to, self.request(to, Method::GET, "/readyz"), timeouts::REQUEST, self.answer_bytes).await
+    }
+
+    /// Sends a request that `to` refuses if it arrives late: see [`crate::expiry`].
     fn change<'a>(
         &'a self,
         to: &'a Member,
@@ -186,29 +217,73 @@ impl Caller {
         body: Bytes,
         deadline: Duration,
     ) -> Call<'a> {
-        let send = move |deadline: Duration| {
-            let mut request = self.http.request(method.clone(), self.url(to, path));
-            if let Some(validity) = self.uptimes.header(&to.name, deadline) {
-                request = request.header(expiry::HEADER, validity);
-            }
-            self.call(to, with_json(request, body.clone()), deadline)
-        };
         Box::pin(async move {
             let began = Instant::now();
-            match send(deadline).await {
-                // This caller still waits, so its estimate of the uptime is wrong: the replica was restarted. Nothing was done.
-                Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::Expired => {
-                    Fleet::look_at(self, to).await;
-                    send(deadline.saturating_sub(began.elapsed())).await
+            let request = || with_json(self.request(to, method.clone(), path), body.clone());
+            match self.attempt(to, request(), deadline, Attempt::First).await {
+                Err(error) if error.has_expired() && !expiry::has_passed() => {
+                    self.attempt(to, request(), deadline.saturating_sub(began.elapsed()), Attempt::Second).await
                 }
                 answer => answer,
             }
         })
     }
 
+    /// Like [`Self::post`], but leaves the second attempt to the caller.
+    pub(crate) async fn post_once<B: Serialize + ?Sized, T: DeserializeOwned>(
+        &self,
+        to: &Member,
+        path: &str,
+        body: &B,
+        deadline: Duration,
+        attempt: Attempt,
+    ) -> Result<T, CallError> {
+        let request = with_json(self.request(to, Method::POST, path), json_body(to, body)?);
+        parse_answer(to, &self.attempt(to, request, deadline, attempt).await?)
+    }
+
+    fn attempt<'a>(
+        &'a self,
+        to: &'a Member,
+        mut request: RequestBuilder,
+        deadline: Duration,
+        attempt: Attempt,
+    ) -> Call<'a> {
+        Box::pin(async move {
+            let is_purchase = expiry::deadline().is_some();
+            // Without the uptime, a purchase couldn't expire. After a first attempt has, the replica may have been restarted.
+            if attempt == Attempt::Second || is_purchase && !self.uptimes.knows(&to.name) {
+                self.ask_for_uptime(to).await?;
+            }
+            let lasts = match attempt {
+                // The purchase may go elsewhere meanwhile. A replica that wakes from a pause shouldn't sell it a second time.
+                Attempt::First if is_purchase => Patience::Request.with_round_trip(self.round_trip()).min(deadline),
+                Attempt::First | Attempt::Second => deadline,
+            };
+            if let Some(validity) = self.uptimes.header(&to.name, lasts) {
+                request = request.header(expiry::HEADER, validity);
+            }
+            if let Some((name, time_left)) = expiry::deadline_header() {
+                request = request.header(name, time_left);
+            }
+            self.call(to, request, deadline).await
+        })
+    }
+
+    async fn ask_for_uptime(&self, to: &Member) -> Result<(), CallError> {
+        self.wait_if_lost(to).await?;
+        let unreachable =
+            |failure: Failure| CallError::Unreachable { to: to.name.clone(), reason: failure.error.to_string() };
+        self.read_state(to, &self.probe(to).await.map_err(unreachable)?);
+        Ok(())
+    }
+
     fn call<'a>(&'a self, to: &'a Member, request: RequestBuilder, deadline: Duration) -> Call<'a> {
         Box::pin(async move {
-            let answer = self.exchange(to, request, deadline).await?;
+            self.wait_if_lost(to).await?;
+            let (member, answer_bytes) = (to.clone(), self.answer_bytes);
+            let answer = RunOn::new(async move { exchange(&member, request, deadline, answer_bytes).await });
+            let answer = answer.await.map_err(|failure| failure.error)?;
             if (200..300).contains(&answer.status) {
                 Ok(answer.body)
             } else {
@@ -217,35 +292,48 @@ impl Caller {
         })
     }
 
-    async fn exchange(&self, to: &Member, request: RequestBuilder, deadline: Duration) -> Result<Answer, CallError> {
-        let request = match request_id::current() {
-            Some(id) => request.header(request_id::HEADER, id.as_str()),
-            None => request,
-        };
-        let request = if crate::idle::wakes_others() { request } else { request.header(crate::idle::HEADER, 1) };
-        let exchange = async {
-            let response = request.send().await.map_err(|error| CallError::unsent(to, error))?;
-            let status = response.status().as_u16();
-            Ok(Answer { status, body: self.body(to, response).await? })
-        };
-        tokio::time::timeout(deadline, exchange).await.unwrap_or_else(|_| Err(CallError::timed_out(to, deadline)))
+    /// Gives a replica whose probes time out a moment to answer one. Otherwise every call to a machine that is off would take its
+    /// whole timeout.
+    async fn wait_if_lost(&self, to: &Member) -> Result<(), CallError> {
+        let mut began = None;
+        while let Some(reason) = self.contacts.loss(&to.name) {
+            if began.get_or_insert_with(Instant::now).elapsed() > self.contacts.probe_patience(&to.name) {
+                return Err(CallError::Unreachable { to: to.name.clone(), reason });
+            }
+            tokio::time::sleep(LOSS_CHECK_INTERVAL).await;
+        }
+        Ok(())
     }
+}
 
-    async fn body(&self, to: &Member, mut response: Response) -> Result<Vec<u8>, CallError> {
-        let announced = response.content_length().and_then(|bytes| usize::try_from(bytes).ok()).unwrap_or(0);
-        let too_large = || CallError::malformed(to, &format!("the answer is larger than {} bytes", self.answer_bytes));
-        if announced > self.answer_bytes {
+async fn exchange(
+    to: &Member,
+    request: RequestBuilder,
+    deadline: Duration,
+    answer_bytes: usize,
+) -> Result<Answer, Failure> {
+    let exchange = async {
+        let response = request.send().await.map_err(|error| Failure::unsent(to, error))?;
+        let status = response.status().as_u16();
+        Ok(Answer { status, body: read_body(to, response, answer_bytes).await? })
+    };
+    tokio::time::timeout(deadline, exchange).await.unwrap_or_else(|_| Err(CallError::timed_out(to, deadline).into()))
+}
+
+async fn read_body(to: &Member, mut response: Response, limit: usize) -> Result<Vec<u8>, CallError> {
+    let announced = response.content_length().and_then(|bytes| usize::try_from(bytes).ok()).unwrap_or(0);
+    let too_large = || CallError::malformed(to, &format!("the answer is larger than {limit} bytes"));
+    if announced > limit {
+        return Err(too_large());
+    }
+    let mut body = Vec::with_capacity(announced);
+    while let Some(chunk) = response.chunk().await.map_err(|error| CallError::broken(to, error))? {
+        if body.len() + chunk.len() > limit {
             return Err(too_large());
         }
-        let mut body = Vec::with_capacity(announced);
-        while let Some(chunk) = response.chunk().await.map_err(|error| CallError::broken(to, error))? {
-            if body.len() + chunk.len() > self.answer_bytes {
-                return Err(too_large());
-            }
-            body.extend_from_slice(&chunk);
-        }
-        Ok(body)
+        body.extend_from_slice(&chunk);
     }
+    Ok(body)
 }
 
 fn parse_answer<T: DeserializeOwned>(to: &Member, body: &[u8]) -> Result<T, CallError> {

@@ -94,6 +94,11 @@ impl Certificate {
         result.map_err(|defect| CertificateError::new(files, defect))
     }
 
+    /// Whether the files have a certificate that browsers refuse for this host, because it is for other names.
+    pub fn is_for_other_names(files: &CertificateFiles, host: &str) -> bool {
+        Contents::read(files).is_ok_and(|contents| !contents.pair.covers(host.trim_matches(['[', ']'])))
+    }
+
     fn open_at(
         files: CertificateFiles,
         copy_directory: Option<PathBuf>,

@@ -1,10 +1,11 @@
 //! The common part of all command lines: finds the shop and the replica, runs the command, and sets the exit status.
 
 use crate::health::Ready;
-use crate::{Caller, clock, fence, telemetry};
+use crate::{Caller, clock, fence, shared_volume, telemetry};
 use anstream::println;
 use clap::Args;
 use cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
+use domain::timeouts;
 use futures::future::LocalBoxFuture;
 use std::fs;
 use std::io::{self, StdoutLock, Write};
@@ -14,7 +15,9 @@ use std::time::Duration;
 
 /// The start of an `env.cfg` that is only the template of a new shop, as in the container images.
 pub const TEMPLATE_MARK: &str = "# Template:";
-const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// Time between two lookups of a name that has no address yet.
+pub const LOOKUP_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The shop.
 #[derive(Args, Clone, Debug)]
@@ -41,16 +44,36 @@ pub struct ReplicaConfig {
 const MAX_DIFFERENCES: usize = 50;
 
 impl ReplicaConfig {
-    /// Starts what every serving replica has: logs, metrics, and the watch for a jump of the clock and for a later restore.
+    /// Starts what every serving replica has: logs, metrics, and the watch for a jump of the clock and for a later restore. First
+    /// waits until the replica's host name has an address.
     ///
     /// # Errors
-    /// [`Fatal::Usage`] if the shop was restored elsewhere.
-    pub fn begin_serving(&self) -> Result<(), Fatal> {
+    /// [`Fatal::Usage`] if the shop was restored elsewhere, or the data can't be moved out of a shared volume.
+    pub fn begin_serving(&mut self) -> Result<(), Fatal> {
         telemetry::start(self.member.name.as_str());
+        self.wait_for_own_name();
+        let name = &self.member.name;
+        let unmoved = |error| Fatal::Usage(format!("can't move the data of {name} out of the shared volume: {error}"));
+        if shared_volume::take_data(&self.paths, name).map_err(unmoved)? {
+            tracing::info!("moved this replica's data from the shared volume into its own");
+        }
         fence::check(&self.paths)?;
         fence::watch(self);
         clock::watch(&self.paths);
         Ok(())
+    }
+
+    fn wait_for_own_name(&mut self) {
+        let Member { name, host, .. } = &self.member;
+        if !host.addresses().is_empty() {
+            return;
+        }
+        tracing::warn!("waiting until {host}, the name in {name}_ip, has an address");
+        while host.look_up().is_empty() {
+            std::thread::sleep(LOOKUP_INTERVAL);
+        }
+        self.roster.look_up_names();
+        self.secrets.encrypt = self.roster.spans_machines();
     }
 
     /// Prints the differences that a check of this replica has found.
@@ -72,7 +95,7 @@ impl ReplicaConfig {
         let caller = Caller::new(&self.secrets, &self.member.name);
         let mut others = Vec::new();
         for member in self.roster.members().iter().filter(|member| member.name != self.member.name) {
-            let ready: Result<Ready, _> = caller.get(member, "/readyz", PROBE_TIMEOUT).await;
+            let ready: Result<Ready, _> = caller.get(member, "/readyz", timeouts::REQUEST).await;
             if ready.is_ok_and(|ready| ready.roster != self.roster.digest()) {
                 others.push(member.name.clone());
             }

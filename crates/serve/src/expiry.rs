@@ -4,12 +4,15 @@
 //! that changes data states how long it is valid, on the receiver's clock: its uptime, which callers know from `/readyz`. A
 //! caller's estimate is never ahead of the receiver, so clocks need not agree, and no late request is valid. After a restart of the
 //! receiver, the caller asks for its new uptime and repeats the request.
+//!
+//! A purchase passes through several replicas, and has one *deadline* in all of them. That is a task-local value: no request that
+//! the task sends is valid for longer, and its receiver continues with what is left ([`within_request`]).
 
 use crate::health::Readiness;
 use actix_web::http::header::HeaderMap;
 use actix_web::{HttpRequest, web};
 use cluster::ReplicaName;
-use domain::{Problem, ProblemKind};
+use domain::{Problem, ProblemKind, timeouts};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
@@ -17,11 +20,63 @@ use std::time::{Duration, Instant};
 /// When a request was sent and how long it is valid: `81200+1500`, both in milliseconds, the first as the receiver's uptime.
 pub(crate) const HEADER: &str = "bookend-valid";
 
+/// The time that a purchase had left when the request was sent, in milliseconds.
+const DEADLINE_HEADER: &str = "bookend-deadline";
+
 /// Counts the refused requests.
 pub(crate) const METRIC: &str = "requests_expired_total";
 
 /// A receiver whose uptime is behind a request by more than this was restarted since the request was sent.
 const TOLERANCE_MS: u64 = 100;
+
+tokio::task_local! {
+    static ARRIVAL: Instant;
+    static DEADLINE: Instant;
+}
+
+/// Runs the handler of a request that has arrived at this time.
+pub(crate) fn with_arrival<F: Future>(arrival: Instant, work: F) -> impl Future<Output = F::Output> {
+    ARRIVAL.scope(arrival, work)
+}
+
+/// Returns when the request of the current task arrived.
+pub fn arrival() -> Option<Instant> {
+    ARRIVAL.try_with(|arrival| *arrival).ok()
+}
+
+/// Runs `work` with a deadline. It is not cancelled then, but can no longer change anything at other replicas.
+pub fn with_deadline<F: Future>(deadline: Instant, work: F) -> impl Future<Output = F::Output> {
+    DEADLINE.scope(deadline, work)
+}
+
+/// Runs a step of a purchase with the deadline of its caller. A request without one gets the time of a whole purchase.
+pub fn within_request<F: Future>(request: &HttpRequest, work: F) -> impl Future<Output = F::Output> + use<F> {
+    let text = request.headers().get(DEADLINE_HEADER).and_then(|value| value.to_str().ok());
+    // An earlier version sends only the validity, and waits no longer than that.
+    let until_deadline = |validity: Validity| Validity {
+        lasts: text.and_then(|ms| ms.parse().ok()).unwrap_or(validity.lasts),
+        ..validity
+    };
+    let validity =
+        Validity::from_headers(request.headers()).map(until_deadline).zip(request.app_data::<web::Data<Readiness>>());
+    let left = validity.map(|(validity, readiness)| validity.time_left(readiness.uptime_ms()));
+    with_deadline(Instant::now() + left.unwrap_or(Duration::MAX).min(timeouts::PURCHASE), work)
+}
+
+/// Returns the deadline of the current task.
+pub fn deadline() -> Option<Instant> {
+    DEADLINE.try_with(|deadline| *deadline).ok()
+}
+
+/// Returns the header that passes the deadline of the current task on.
+pub(crate) fn deadline_header() -> Option<(&'static str, u64)> {
+    deadline().map(|deadline| (DEADLINE_HEADER, millis(deadline.saturating_duration_since(Instant::now()))))
+}
+
+/// Whether the current task has a deadline that has passed.
+pub fn has_passed() -> bool {
+    deadline().is_some_and(|deadline| deadline <= Instant::now())
+}
 
 /// The uptimes of other replicas. Clones share them.
 #[derive(Clone, Debug, Default)]
@@ -47,11 +102,15 @@ impl Uptimes {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(replica.clone(), heard);
     }
 
-    /// Returns the header for a request to `replica` that is sent now with the timeout `deadline`, or `None` if its uptime is
-    /// unknown.
-    pub(crate) fn header(&self, replica: &ReplicaName, deadline: Duration) -> Option<String> {
+    pub(crate) fn knows(&self, replica: &ReplicaName) -> bool {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).contains_key(replica)
+    }
+
+    /// Returns the header for a request to `replica` that is sent now with this timeout, or `None` if its uptime is unknown.
+    pub(crate) fn header(&self, replica: &ReplicaName, timeout: Duration) -> Option<String> {
+        let lasts = deadline().map_or(timeout, |end| end.saturating_duration_since(Instant::now()).min(timeout));
         let heard = *self.0.lock().unwrap_or_else(PoisonError::into_inner).get(replica)?;
-        Some(format!("{}+{}", heard.uptime_ms.saturating_add(millis(heard.at.elapsed())), millis(deadline)))
+        Some(format!("{}+{}", heard.uptime_ms.saturating_add(millis(heard.at.elapsed())), millis(lasts)))
     }
 }
 
@@ -60,6 +119,10 @@ impl Validity {
     pub(crate) fn from_headers(headers: &HeaderMap) -> Option<Self> {
         let (sent, lasts) = headers.get(HEADER)?.to_str().ok()?.split_once('+')?;
         Some(Self { sent: sent.parse().ok()?, lasts: lasts.parse().ok()? })
+    }
+
+    fn time_left(self, uptime_ms: u64) -> Duration {
+        Duration::from_millis(self.sent.saturating_add(self.lasts).saturating_sub(uptime_ms))
     }
 
     fn includes(self, uptime_ms: u64) -> bool {

@@ -6,7 +6,7 @@
 
 use crate::command_line::{Fatal, ReplicaConfig};
 use crate::health::PublicReady;
-use cluster::{Member, Paths, Secrets};
+use cluster::{Host, Member, Paths, Secrets};
 use futures::future::join_all;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
@@ -69,8 +69,9 @@ pub fn check(paths: &Paths) -> Result<(), Fatal> {
 
 /// Ends the process with status 2 once another machine shows a later restore.
 pub(crate) fn watch(ReplicaConfig { roster, paths, secrets, member }: &ReplicaConfig) {
-    let others: Vec<String> = roster.members().iter().filter(|other| other.ip != member.ip).map(Member::url).collect();
-    let is_local = |member: &Member| member.ip == std::net::Ipv4Addr::LOCALHOST || member.ip.is_unspecified();
+    let others: Vec<String> =
+        roster.members().iter().filter(|other| other.host != member.host).map(Member::url).collect();
+    let is_local = |member: &Member| matches!(member.host, Host::Ip(ip) if ip == std::net::Ipv4Addr::LOCALHOST || ip.is_unspecified());
     if roster.members().iter().all(is_local) {
         return;
     }

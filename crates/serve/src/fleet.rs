@@ -3,6 +3,9 @@
 //! A prober requests the `/readyz` of each member several times a second, and callers report the result of each call. A failed
 //! call marks the member down at once, and only a probe that started later marks it ready again. The state is a hint for
 //! routing, never a proof: a ready member may be dead when it is called. Retries are in `budget`.
+//!
+//! A member whose answers are late counts as down too, so callers prefer the others. But it may only be slow, so it is still called
+//! and waited for if there is no better choice. It is *gone* once a connection was refused, or a probe has timed out.
 
 mod probe;
 mod table;
@@ -10,8 +13,10 @@ mod table;
 pub use table::{Seen, State};
 
 use crate::caller::{CallError, Caller};
-use crate::clock;
+use crate::{clock, expiry};
 use cluster::{Member, ReplicaName};
+use domain::timeouts::{self, Patience};
+use probe::Prober;
 use std::fmt;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -28,6 +33,7 @@ pub struct Fleet(Arc<Inner>);
 struct Inner {
     members: Vec<Member>,
     table: Arc<Table>,
+    caller: Caller,
     /// Aborts the probers when dropped.
     _probers: JoinSet<()>,
 }
@@ -37,20 +43,20 @@ impl Fleet {
     ///
     /// # Panics
     /// Outside a tokio runtime.
-    #[expect(clippy::needless_pass_by_value, reason = "the fleet is the owner of its caller: it hands out clones")]
     pub fn watch(caller: Caller, members: Vec<Member>) -> Self {
         let table = Arc::new(Table::new(&members));
         let mut probers = JoinSet::new();
         for (at, member) in members.iter().enumerate() {
-            probers.spawn(task::essential(probe::forever(Arc::clone(&table), at, caller.clone(), member.clone())));
+            let prober = Prober { table: Arc::clone(&table), at, caller: caller.clone(), member: member.clone() };
+            probers.spawn(task::essential(prober.run()));
         }
-        Self(Arc::new(Inner { members, table, _probers: probers }))
+        Self(Arc::new(Inner { members, table, caller, _probers: probers }))
     }
 
     /// Probes a member once, without monitoring it.
     pub async fn look_at(caller: &Caller, member: &Member) -> Seen {
         let mut seen = Seen::unknown(member, clock::now_ms());
-        seen.state = seen.found(probe::probe(caller, member).await);
+        seen.state = seen.found(probe::look(caller, member).await);
         seen
     }
 
@@ -61,7 +67,7 @@ impl Fleet {
 
     /// Returns the ready members, in the order of [`Self::watch`].
     ///
-    /// If none is ready, returns those in unknown state. Empty if all are down or not ready.
+    /// If none is ready, returns those in unknown state, and those that may only be slow.
     pub fn ready(&self) -> Vec<Member> {
         self.0.table.candidates()
     }
@@ -76,6 +82,26 @@ impl Fleet {
         self.0.table.is_down(name)
     }
 
+    /// Whether this member is down, and not merely slow.
+    pub fn is_gone(&self, name: &ReplicaName) -> bool {
+        self.is_down(name) && !self.0.table.may_be_slow(name)
+    }
+
+    /// Whether this member is gone, or has been silent for so long that customers should be served without it.
+    pub fn is_absent(&self, name: &ReplicaName) -> bool {
+        self.is_gone(name) || self.is_down(name) && self.downtime(name) > timeouts::ABSENCE
+    }
+
+    /// Whether any member may only be slow.
+    pub fn has_slow_member(&self) -> bool {
+        self.members().iter().any(|member| self.0.table.may_be_slow(&member.name))
+    }
+
+    /// Returns the round trip to the farthest replica that this process probes.
+    pub fn round_trip(&self) -> Duration {
+        self.0.caller.round_trip()
+    }
+
     /// Whether this process has only just started. So have the members, usually, and a failed call is no reason for a warning.
     pub fn is_starting(&self) -> bool {
         self.0.table.is_starting()
@@ -86,36 +112,60 @@ impl Fleet {
         self.0.table.downtime(name)
     }
 
-    /// Executes `call` to `member`, but gives up when the member stops answering probes. A paused process and a broken link keep
-    /// connections open, and probes notice them long before the timeout of a purchase.
+    /// Executes a `call` that its caller can do without, and gives up when the member stops answering probes. A paused process and
+    /// a broken link keep connections open, and probes notice them long before a timeout does.
     ///
     /// # Errors
     /// The error of the call, or [`CallError::TimedOut`].
-    pub async fn while_up<T>(
+    pub async fn while_up<T, E: From<CallError>>(
         &self,
         member: &Member,
-        call: impl Future<Output = Result<T, CallError>>,
-    ) -> Result<T, CallError> {
-        let began = Instant::now();
-        tokio::select! {
-            biased;
-            answer = call => answer,
-            () = self.until_silent(&member.name) => Err(CallError::timed_out(member, began.elapsed())),
-        }
+        call: impl Future<Output = Result<T, E>>,
+    ) -> Result<T, E> {
+        abandon_when(member, self.until_dispensable(&member.name, None, || true), call).await
     }
 
-    /// Waits until this member has been down at two checks in a row, so that a single late probe ends no call.
-    pub async fn until_silent(&self, name: &ReplicaName) {
-        let mut silent_for = 0;
-        while silent_for < 2 {
+    /// Like [`Self::while_up`], but gives up only while one of the `alternatives` is ready.
+    ///
+    /// # Errors
+    /// The error of the call, or [`CallError::TimedOut`].
+    pub async fn while_needed<T>(
+        &self,
+        member: &Member,
+        alternatives: &[Member],
+        call: impl Future<Output = Result<T, CallError>>,
+    ) -> Result<T, CallError> {
+        let has_better_choice = || alternatives.iter().any(|other| other != member && self.is_ready(&other.name));
+        abandon_when(member, self.until_dispensable(&member.name, None, has_better_choice), call).await
+    }
+
+    /// Waits until a call to `name` should be given up: the caller has a better choice, and the member is silent or has used up the
+    /// caller's `patience`. Also ends at the deadline of a purchase.
+    pub async fn until_dispensable(
+        &self,
+        name: &ReplicaName,
+        patience: Option<Patience>,
+        has_better_choice: impl Fn() -> bool,
+    ) {
+        let began = Instant::now();
+        let mut silent_checks = 0;
+        while !expiry::has_passed() {
             tokio::time::sleep(CHECK_INTERVAL).await;
-            silent_for = if self.is_down(name) { silent_for + 1 } else { 0 };
+            // Two checks in a row, so that a single late probe ends no call.
+            silent_checks = if self.is_down(name) { silent_checks + 1 } else { 0 };
+            let is_late =
+                patience.is_some_and(|patience| began.elapsed() > patience.with_round_trip(self.round_trip()));
+            if (silent_checks >= 2 || is_late) && has_better_choice() {
+                return;
+            }
         }
     }
 
     /// Reports a failed call to `name`. If the error shows that it is down, it is marked so until a probe succeeds.
     pub fn failed(&self, name: &ReplicaName, error: &CallError) {
-        if error.shows_it_is_down() {
+        if matches!(error, CallError::TimedOut { .. }) {
+            self.0.table.mark_silent(name, error.to_string());
+        } else if error.shows_it_is_down() {
             self.0.table.mark_down(name, &error.to_string());
         }
     }
@@ -154,6 +204,23 @@ impl Fleet {
     /// Returns the state of all members in their order, for operators and metrics.
     pub fn view(&self) -> Vec<Seen> {
         self.0.table.view()
+    }
+}
+
+/// Executes `call` to `member`, unless `give_up` ends first.
+///
+/// # Errors
+/// The error of the call, or [`CallError::TimedOut`].
+pub async fn abandon_when<T, E: From<CallError>>(
+    member: &Member,
+    give_up: impl Future<Output = ()>,
+    call: impl Future<Output = Result<T, E>>,
+) -> Result<T, E> {
+    let began = Instant::now();
+    tokio::select! {
+        biased;
+        answer = call => answer,
+        () = give_up => Err(CallError::timed_out(member, began.elapsed()).into()),
     }
 }
 

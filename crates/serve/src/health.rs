@@ -27,8 +27,6 @@ use std::{fmt, thread};
 
 /// Interval between checks of the disk space and of the certificate's files.
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
-/// How long a stopping replica still answers. Its callers probe it several times meanwhile.
-const DRAIN_TIME: Duration = Duration::from_millis(350);
 
 /// Returns the tier's part of `/readyz`. It runs for each probe, so it must not block.
 pub type Detail = Arc<dyn Fn() -> Value + Send + Sync>;
@@ -147,9 +145,9 @@ impl Readiness {
 
     /// Becomes not ready for good, and gives the probes of all callers time to notice. A connection that closes under a purchase
     /// would leave its outcome uncertain until this replica is back.
-    pub async fn drain(&self) {
+    pub async fn drain(&self, round_trip: Duration) {
         self.hold_for_stop();
-        tokio::time::sleep(DRAIN_TIME).await;
+        tokio::time::sleep(domain::timeouts::drain_time(round_trip)).await;
     }
 
     /// Releases `topic`, if it is held.
@@ -324,7 +322,8 @@ fn check_access(request: &HttpRequest, secrets: &Secrets) -> Result<(), domain::
 impl Ready {
     /// Asks a replica as another replica would; `None` if it does not answer, or has other secrets.
     pub async fn fetch(caller: &Caller, member: &Member, timeout: Duration) -> Option<Self> {
-        serde_json::from_slice(&caller.get_any_status(member, "/readyz", timeout).await.ok()?.body).ok()
+        let answer = tokio::time::timeout(timeout, caller.probe(member)).await.ok()?.ok()?;
+        serde_json::from_slice(&answer.body).ok()
     }
 }
 

@@ -122,13 +122,12 @@ impl Server {
         configure: Arc<dyn Fn(&mut ServiceConfig) + Send + Sync>,
     ) -> Result<Bound, ServeError> {
         let Self { member, secrets, certificate, readiness, limits } = self;
-        // Only a shop on several machines can have a translated (NAT) address, which no local interface has.
-        let listens_at = if secrets.encrypt { member.listen_address() } else { member.address() };
+        let listens_at = member.listen_address(secrets.encrypt);
         if let Some(certificate) = &certificate {
             readiness.watch_certificate(Arc::clone(certificate));
         }
         let encryption = Encryption {
-            cluster: Arc::new(tls::server(&secrets, member.ip)),
+            cluster: Arc::new(tls::server(&secrets, &member.host)),
             public: certificate.map(|certificate| Arc::new(certificate.server())),
             is_required: secrets.encrypt,
             is_public_port: false,
@@ -148,7 +147,7 @@ impl Server {
         };
         let listening = |error| ServeError::listening(&member, error);
         let listener = listen(listens_at).map_err(listening)?;
-        let address = listener.local_addr().unwrap_or_else(|_| member.address());
+        let address = listener.local_addr().unwrap_or(listens_at);
         let public = public_ports.iter().map(|port| public_port::listen(*port)).collect::<Result<_, _>>()?;
         let http = connection::serve(app, listener, public, encryption, limits, slots).map_err(listening)?;
         Ok(Bound { replica: member.name, address, readiness, http, stopper: Stopper::default() })

@@ -4,7 +4,7 @@
 //! starts. So there are no certificate files to copy or to renew, and only a process with the token can call a replica or
 //! answer as one. Only TLS 1.3 is used: recorded traffic stays unreadable even if the token is lost later.
 
-use cluster::Secrets;
+use cluster::{Host, Secrets};
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair, KeyUsagePurpose,
     PKCS_ED25519, SanType,
@@ -12,7 +12,6 @@ use rcgen::{
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
 use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
-use std::net::IpAddr;
 use std::sync::Arc;
 use web_client::cryptography;
 
@@ -54,10 +53,14 @@ impl Authority {
     }
 
     /// Makes a certificate for a process, which others reach at `address`.
-    fn issue(&self, address: Option<IpAddr>) -> Identity {
+    fn issue(&self, address: Option<&Host>) -> Identity {
         let key = KeyPair::generate_for(&PKCS_ED25519).expect("the system gives random numbers");
         let mut params = CertificateParams::default();
-        params.subject_alt_names = address.map(SanType::IpAddress).into_iter().collect();
+        let subject = |host: &Host| match host {
+            Host::Ip(ip) => SanType::IpAddress(*ip),
+            Host::Name(name) => SanType::DnsName((**name).try_into().expect("a host name is ASCII")),
+        };
+        params.subject_alt_names = address.map(subject).into_iter().collect();
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         let certificate = params.signed_by(&key, &self.issuer).expect("an Ed25519 key signs");
         let key = PrivatePkcs8KeyDer::from(key.serialize_der());
@@ -67,7 +70,7 @@ impl Authority {
 
 /// The configuration of a replica's server, which others reach at `address`. It accepts only clients with a certificate of the
 /// cluster.
-pub(crate) fn server(secrets: &Secrets, address: IpAddr) -> ServerConfig {
+pub(crate) fn server(secrets: &Secrets, address: &Host) -> ServerConfig {
     let authority = Authority::from_secrets(secrets);
     let verifier = WebPkiClientVerifier::builder_with_provider(authority.roots.clone(), cryptography());
     let Identity { chain, key } = authority.issue(Some(address));

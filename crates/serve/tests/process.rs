@@ -17,7 +17,7 @@ async fn a_process_counts_its_requests_and_shuts_down_gracefully_on_sigterm() {
     let name: cluster::ReplicaName = "catalogA".parse().unwrap();
     let readiness = Readiness::new(&name);
     let (tier, letter) = (name.tier(), name.letter());
-    let member = Member { name, tier, letter, ip: Ipv4Addr::LOCALHOST.into(), port: 0 };
+    let member = Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port: 0 };
     let secrets = Secrets::open(dir.path()).unwrap();
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let routes = |config: &mut ServiceConfig| {

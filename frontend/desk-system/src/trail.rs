@@ -144,7 +144,7 @@ mod tests {
     fn says(name: &str, actor: &str, heads: &[(&str, u64)]) -> Seen {
         let name: ReplicaName = name.parse().expect("a name");
         let (tier, letter) = (name.tier(), name.letter());
-        let member = Member { name, tier, letter, ip: Ipv4Addr::LOCALHOST.into(), port: 8011 };
+        let member = Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port: 8011 };
         let heads: BTreeMap<_, _> = heads.iter().copied().collect();
         let detail = json!({"actor": actor, "heads": heads});
         Seen {

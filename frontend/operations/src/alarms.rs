@@ -254,7 +254,7 @@ impl Alarms {
         self.update_own_status();
         let roster = self.config.roster();
         let Clients { catalogs, objects, .. } = &self.clients;
-        let machine = |member: &Member| self.spans_machines.then(|| member.ip.to_string());
+        let machine = |member: &Member| self.spans_machines.then(|| member.host.to_string());
 
         // A replica that has left env.cfg is meant to be down, unless it still holds carts. Some of those are only in ZooKeeper.
         let is_listed = |name: &str| {

@@ -142,9 +142,9 @@ impl Backups {
         let now_ms = clock::now_ms();
         let has_report = |member: &&Member| state.reports(now_ms).by_frontend.contains_key(&member.name);
         let machines: Vec<_> =
-            others.iter().filter(has_report).chain([self.config.member()]).map(|one| one.ip).collect();
+            others.iter().filter(has_report).chain([self.config.member()]).map(|one| one.host.clone()).collect();
         let mut overview = state.overview(&self.settings(), now_ms);
-        overview.is_list_complete &= others.iter().all(|other| machines.contains(&other.ip));
+        overview.is_list_complete &= others.iter().all(|other| machines.contains(&other.host));
         overview
     }
 

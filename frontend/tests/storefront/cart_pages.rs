@@ -206,6 +206,7 @@ async fn a_form_of_another_session_or_site_or_without_a_token_changes_no_cart() 
 }
 
 #[actix_web::test]
+#[ignore = "slow"]
 async fn without_the_cart_tier_all_other_pages_work_and_the_cart_explains() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);

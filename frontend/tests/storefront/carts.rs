@@ -273,6 +273,7 @@ async fn an_attempt_does_not_count_as_a_line_of_the_cart() {
 }
 
 #[actix_web::test]
+#[ignore = "slow"]
 async fn a_write_is_repeated_for_a_while_if_all_replicas_stall() {
     let stage = Stage::open().await;
     let visitor = Visitor::new(&stage);

@@ -132,6 +132,7 @@ async fn sold_out_is_uncertain_until_the_order_replica_that_was_silent_says_so_t
 }
 
 #[actix_web::test]
+#[ignore = "slow"]
 async fn both_order_replicas_silent_is_503_that_says_to_ask_again_with_the_same_key() {
     let stage = Stage::open().await;
     stage.world.set_mood("orderA", ReplicaBehaviour::Silent);

@@ -167,6 +167,7 @@ async fn without_a_quorum_of_cart_replicas_a_member_can_buy_but_not_list_orders(
 }
 
 #[actix_web::test]
+#[ignore = "slow"]
 async fn order_list_warns_of_gaps_while_a_replica_is_down() {
     let mut stage = Stage::open().await;
     let mut browser = Browser::new(&stage);

@@ -49,7 +49,7 @@ async fn catalogs_take_turns_and_the_answer_names_the_one_that_served() {
 
 #[actix_web::test]
 async fn concurrent_misses_share_one_request() {
-    // On a busy machine, the read can time out or the book expire during a round, so one of several rounds is enough.
+    // On a busy machine, the book can expire during a round, so one of several rounds is enough.
     let mut reads = Vec::new();
     while reads.len() < 5 && !reads.contains(&1) {
         let stage = Stage::open().await;

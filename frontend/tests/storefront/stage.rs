@@ -10,7 +10,7 @@ use reqwest::{Client, Method, RequestBuilder, Response, StatusCode};
 use serde_json::{Value, json};
 use serve::{Limits, Readiness, Server, Stopper};
 use std::collections::BTreeMap;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;
 use tempfile::TempDir;
 use tier_clients::cache::CacheMode;
@@ -76,7 +76,7 @@ impl Answer {
 fn member(name: &str) -> Member {
     let name: ReplicaName = name.parse().expect("a name");
     let (tier, letter) = (name.tier(), name.letter());
-    Member { name, tier, letter, ip: IpAddr::V4(Ipv4Addr::LOCALHOST), port: 0 }
+    Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port: 0 }
 }
 
 fn start(
@@ -166,6 +166,7 @@ impl Stage {
                 certificate: None,
                 is_public: false,
                 renewer: None,
+                public_ports: Vec::new(),
                 stripe_api: payments::stripe::StripeApi::official(),
                 library_api_url: None,
             },

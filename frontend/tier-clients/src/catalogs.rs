@@ -18,24 +18,21 @@ use crate::replicas::Replicas;
 use crate::round_robin::{RoundRobin, Traffic};
 use cluster::{Member, ReplicaName, Tier};
 use domain::item::TopicCount;
+use domain::timeouts::{self, Patience};
 use domain::{ItemId, ItemState, Problem, ProblemKind};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serve::fleet::abandon_when;
 use serve::stand_in::CatalogRouter;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use wire::book::CodeMatch;
 use wire::paths;
 use wire::search::{SearchRequest, SearchResult};
 
-const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
-/// Timeout of a search, which may have to read parts of the index from disk.
-const SEARCH_TIMEOUT: Duration = Duration::from_secs(1);
-/// Timeout of a list of ids, or of a count.
-const RANGE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum wait if no catalog is ready: a restarted one is noticed within this time.
 const READY_TIMEOUT: Duration = Duration::from_millis(250);
 
@@ -45,6 +42,11 @@ const READY_TIMEOUT: Duration = Duration::from_millis(250);
 pub struct CatalogsError(String);
 
 impl CatalogsError {
+    /// Creates the error for catalogs whose answers are late.
+    pub fn silent() -> Self {
+        Self("their answers are late".into())
+    }
+
     /// Creates the error for a frontend that is stopping.
     pub fn stopping() -> Self {
         Self("this frontend is stopping".into())
@@ -73,7 +75,7 @@ impl Catalogs {
     pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
         let metric = "frontend_replica_reads_total";
         let router = CatalogRouter::new(caller, &members);
-        let replicas = Replicas::watch(Tier::Catalog, caller, members, paths::READ_ITEMS, REQUEST_TIMEOUT, metric);
+        let replicas = Replicas::watch(Tier::Catalog, caller, members, paths::READ_ITEMS, timeouts::REQUEST, metric);
         Self { replicas, round_robin: Mutex::default(), router }
     }
 
@@ -104,6 +106,15 @@ impl Catalogs {
             self.round_robin.lock().unwrap_or_else(PoisonError::into_inner).next_turn(ready.len(), Traffic::Alone);
         turn.apply(&mut ready);
         ready
+    }
+
+    /// Waits until every catalog is silent, for a reader that has an older answer to fall back on.
+    pub async fn until_all_silent(&self) {
+        let fleet = self.fleet();
+        let are_all_down = || fleet.members().iter().all(|member| fleet.is_down(&member.name));
+        if let Some(first) = fleet.members().first() {
+            fleet.until_dispensable(&first.name, None, are_all_down).await;
+        }
     }
 
     /// Returns a book; `None` if two catalogs, or the only one that answers, do not know it.
@@ -151,7 +162,7 @@ impl Catalogs {
 
     /// Like [`Self::books`], for the books that have ever had copies, also archived ones.
     pub async fn stocked(&self, after: Option<ItemId>, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
-        self.get_within(&paged(format!("{}?limit={limit}", paths::STOCKED), after), RANGE_TIMEOUT).await
+        self.get(&paged(format!("{}?limit={limit}", paths::STOCKED), after)).await
     }
 
     /// Returns at most `limit` other books of the same author or topic.
@@ -180,13 +191,13 @@ impl Catalogs {
 
     /// Returns the ids of the books from `from` up to, but not including, `below`: a range of at most 100,000 ids.
     pub async fn ids(&self, from: u64, below: u64) -> Result<Vec<ItemId>, CatalogsError> {
-        self.get_within(&format!("{}?from={from}&below={below}", paths::IDS), RANGE_TIMEOUT).await
+        self.get(&format!("{}?from={from}&below={below}", paths::IDS)).await
     }
 
     /// Returns the numbers of the ranges of `size` ids (at least 1,000) that contain a book, in ascending order. Range 0 has
     /// the ids below `size`.
     pub async fn id_ranges(&self, size: u32) -> Result<Vec<u32>, CatalogsError> {
-        self.get_within(&format!("{}?size={size}", paths::ID_RANGES), RANGE_TIMEOUT).await
+        self.get(&format!("{}?size={size}", paths::ID_RANGES)).await
     }
 
     /// Returns the `limit` newest titles, newest first.
@@ -224,7 +235,7 @@ impl Catalogs {
 
     async fn post<T: DeserializeOwned>(&self, path: &str, body: &(impl Serialize + Sync)) -> Result<T, CatalogsError> {
         let ask = |member: Member| async move {
-            self.replicas.caller().post(&member, path, body, REQUEST_TIMEOUT).await.map(CatalogAnswer::Answer)
+            self.replicas.caller().post(&member, path, body, timeouts::REQUEST).await.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
     }
@@ -251,7 +262,7 @@ impl Catalogs {
         number: &str,
     ) -> Result<T, CatalogsError> {
         let ask = |member: Member| async move {
-            let found: T = self.replicas.caller().post(&member, path, &[number], REQUEST_TIMEOUT).await?;
+            let found: T = self.replicas.caller().post(&member, path, &[number], timeouts::REQUEST).await?;
             // Another catalog may have got the book a moment ago.
             Ok(if found == T::default() { CatalogAnswer::Perhaps(found) } else { CatalogAnswer::Answer(found) })
         };
@@ -263,7 +274,7 @@ impl Catalogs {
     /// While a catalog builds its index, another one is asked. If that one is building too, the caller gets that answer.
     pub async fn search(&self, request: &SearchRequest) -> Result<Result<SearchResult, Problem>, CatalogsError> {
         let ask = |member: Member| async move {
-            let answer = self.replicas.caller().post(&member, paths::SEARCH, request, SEARCH_TIMEOUT).await;
+            let answer = self.replicas.caller().post(&member, paths::SEARCH, request, timeouts::REQUEST).await;
             match answer {
                 Ok(found) => Ok(CatalogAnswer::Answer(Ok(found))),
                 Err(CallError::Refused { problem, .. }) if problem.status < 500 => {
@@ -279,12 +290,8 @@ impl Catalogs {
     }
 
     async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T, CatalogsError> {
-        self.get_within(path, REQUEST_TIMEOUT).await
-    }
-
-    async fn get_within<T: DeserializeOwned>(&self, path: &str, deadline: Duration) -> Result<T, CatalogsError> {
         let ask = |member: Member| async move {
-            self.replicas.caller().get(&member, path, deadline).await.map(CatalogAnswer::Answer)
+            self.replicas.caller().get(&member, path, timeouts::REQUEST).await.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
     }
@@ -308,14 +315,22 @@ impl Catalogs {
         F: Future<Output = Result<CatalogAnswer<T>, CallError>>,
     {
         self.replicas.first_try();
+        let began = Instant::now();
         let (mut perhaps, mut last_error) = (None, None);
         for round in 0..2 {
-            for member in ready(self) {
+            let members = ready(self);
+            for (place, member) in members.iter().enumerate() {
                 if last_error.is_some() && !self.replicas.may_retry() {
                     break;
                 }
                 let name = member.name.clone();
-                match ask(member).await {
+                let answer = if perhaps.is_some() {
+                    self.fleet().while_up(member, ask(member.clone())).await
+                } else {
+                    let give_up = self.replicas.until_passed_over(member, Patience::Request, &members[place + 1..]);
+                    abandon_when(member, give_up, ask(member.clone())).await
+                };
+                match answer {
                     Ok(response) => {
                         self.replicas.answered(&name);
                         self.replicas.count_served(&name);
@@ -337,7 +352,9 @@ impl Catalogs {
             if let Some(answer) = perhaps.take() {
                 return Ok(answer);
             }
-            if round > 0 || !self.fleet().until_any_ready(READY_TIMEOUT).await {
+            // Nobody is asked again who has used up a whole timeout.
+            let is_slow = || self.fleet().has_slow_member() && began.elapsed() < timeouts::REQUEST;
+            if round > 0 || !(self.fleet().until_any_ready(READY_TIMEOUT).await || is_slow()) {
                 break;
             }
         }

@@ -33,8 +33,8 @@ pub use replicas::Replicas;
 /// Maximum age of a state that is read, changed and written back. A process that was paused for longer might bring back edits
 /// that all replicas have removed and forgotten.
 const MAX_AGE: Duration = Duration::from_mins(1);
-/// Time after which an unconfirmed write is no longer repeated.
-const WRITE_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long after its first failure an unconfirmed write is still repeated.
+const RETRY_WINDOW: Duration = Duration::from_secs(2);
 /// Delay before an unconfirmed write is repeated.
 const RETRY_DELAY: Duration = Duration::from_millis(100);
 
@@ -352,7 +352,7 @@ impl Objects {
     /// Writes a state. A write that no replica has confirmed in time is repeated: replicas on one disk all stall at once, and
     /// merging a state twice has no further effect.
     async fn write(&self, key: &Key, object: &Object) -> Result<Written, ObjectsError> {
-        let began = Instant::now();
+        let mut first_failure = None;
         let mut error = ObjectsError::Unreachable;
         loop {
             match self.try_write(key, object).await {
@@ -361,7 +361,9 @@ impl Objects {
                 Err(_) if error == ObjectsError::Uncertain => (),
                 Err(latest) => error = latest,
             }
-            if error != ObjectsError::Uncertain || began.elapsed() > WRITE_TIMEOUT {
+            if error != ObjectsError::Uncertain
+                || first_failure.get_or_insert_with(Instant::now).elapsed() > RETRY_WINDOW
+            {
                 return Err(error);
             }
             tokio::time::sleep(RETRY_DELAY).await;

@@ -25,6 +25,7 @@ use crate::round_robin::Turn;
 use cluster::{Member, ReplicaName, Tier};
 use domain::order::{Outcome, Purchase, Receipt};
 use domain::sale::Refused;
+use domain::timeouts::{self, Patience};
 use domain::{OrderId, OrderNumber, Problem, ProblemKind};
 use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
@@ -34,7 +35,8 @@ use order_rules::events::EventRequest;
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home;
 use refusals::RecentRefusals;
-use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
+use serve::fleet::abandon_when;
+use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, expiry};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use turns::PurchaseTurns;
@@ -44,17 +46,13 @@ pub use desk::Reading;
 pub use listing::OrdersPart;
 pub use order_rules::buying::PurchaseError;
 
-/// How long after its start an uncertain purchase may still be retried.
+/// How long after its first attempt an uncertain purchase may still be retried.
 const UNCERTAIN_RETRY_WINDOW: Duration = Duration::from_millis(2_500);
 /// The pause before the first retry. Each further pause is longer by this much, so that a few buyers can't use up the
 /// retry budget.
 const UNCERTAIN_RETRY_DELAY: Duration = Duration::from_millis(50);
-/// Timeout of a quick purchase, which travels in a batch and never waits for units from another catalog.
-const QUICK_TIMEOUT: Duration = Duration::from_millis(1_500);
-/// Timeout of a patient purchase, which travels alone and may wait for units. The replica responds within four seconds.
-const PATIENT_TIMEOUT: Duration = Duration::from_millis(4_500);
-/// Timeout for reading an order.
-const READ_TIMEOUT: Duration = Duration::from_millis(400);
+/// Maximum wait for a read if no replica is ready: a restarted one is noticed within this time.
+const READY_TIMEOUT: Duration = Duration::from_millis(400);
 
 /// Why an order can't be shown.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -100,13 +98,13 @@ impl Orders {
     /// # Panics
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
-        let limits = BatchLimits { deadline: PATIENT_TIMEOUT, ..BatchLimits::default() };
+        let limits = BatchLimits::default();
         let queue =
             |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), paths::ORDER_EVENTS, limits));
         let event_queues = members.iter().map(queue).collect();
         let metric = "frontend_replica_purchases_total";
         Self {
-            replicas: Replicas::watch(Tier::Order, caller, members, paths::BUY, QUICK_TIMEOUT, metric),
+            replicas: Replicas::watch(Tier::Order, caller, members, paths::BUY, timeouts::PURCHASE, metric),
             event_queues,
             turns: PurchaseTurns::default(),
             refusals: RecentRefusals::default(),
@@ -132,12 +130,16 @@ impl Orders {
     /// Places an order, or returns the existing order if the purchase is a repeat.
     ///
     /// If the outcome is uncertain, this retries for a short time before it tells the customer so. A crashed replica
-    /// usually restarts within a second, and can then settle the question.
+    /// usually restarts within a second, and can then settle the question. The time for the whole purchase counts from `began`.
     ///
     /// # Errors
     /// [`PurchaseError`] says whether the purchase may have happened despite the error.
-    pub async fn buy(&self, purchase: &Purchase) -> Result<Receipt, PurchaseError> {
-        let began = Instant::now();
+    pub async fn buy(&self, purchase: &Purchase, began: Instant) -> Result<Receipt, PurchaseError> {
+        expiry::with_deadline(began + timeouts::PURCHASE, self.buy_until_certain(purchase)).await
+    }
+
+    async fn buy_until_certain(&self, purchase: &Purchase) -> Result<Receipt, PurchaseError> {
+        let mut first_failure = None;
         let in_progress =
             self.turns.begin(purchase.order, &self.fleet().ready(), |member| self.replicas.is_gathering(member));
         let mut tries = 0;
@@ -145,10 +147,11 @@ impl Orders {
             let mut requests = self.unanswered.begin(purchase.order, self.started.elapsed());
             let bought = self.buy_anywhere(purchase, in_progress.turn, &mut requests).await;
             let bought = bought.map_err(|error| error.uncertain_if_unanswered(&requests));
-            let left = UNCERTAIN_RETRY_WINDOW.saturating_sub(began.elapsed());
+            let left = UNCERTAIN_RETRY_WINDOW.saturating_sub(first_failure.get_or_insert_with(Instant::now).elapsed());
             tries += 1;
             if !matches!(bought, Err(PurchaseError::Uncertain(_)))
                 || left.is_zero()
+                || expiry::has_passed()
                 || !self.wait_for_silent_replicas(&requests, tries, left).await
                 || !self.replicas.may_retry()
             {
@@ -193,18 +196,22 @@ impl Orders {
         let (mut buying, mut step) = Buying::begin(self.ranked_for(turn, requests));
         loop {
             step = match step {
+                BuyingStep::Ask { .. } if expiry::has_passed() => buying.give_up(),
                 BuyingStep::Ask { again: true, .. } if !self.replicas.may_retry() => buying.give_up(),
-                BuyingStep::Ask { replica, pace, .. } => match self.buy_at(&replica, purchase, pace, requests).await {
-                    Ok(outcome) => buying.answered(outcome, began.elapsed()),
-                    Err(error) => {
-                        self.fleet().failed(&replica.name, &error);
-                        tracing::warn!(peer = %replica.name, %error, "an order replica did not respond");
-                        let elsewhere = error.worth_another_replica();
-                        buying.unanswered(error.definite(), elsewhere, error.to_string(), began.elapsed())
+                BuyingStep::Ask { replica, pace, .. } => {
+                    let alternatives: Vec<_> = buying.alternatives().cloned().collect();
+                    match self.buy_at(&replica, purchase, pace, &alternatives, requests).await {
+                        Ok(outcome) => buying.answered(outcome, began.elapsed()),
+                        Err(error) => {
+                            self.fleet().failed(&replica.name, &error);
+                            tracing::warn!(peer = %replica.name, %error, "an order replica did not respond");
+                            let elsewhere = error.worth_another_replica();
+                            buying.unanswered(error.definite(), elsewhere, error.to_string(), began.elapsed())
+                        }
                     }
-                },
+                }
                 BuyingStep::Wait(most) => {
-                    let came = self.until_any_has_room(most).await;
+                    let came = self.until_any_has_room(most).await || self.fleet().has_slow_member();
                     if !came {
                         tracing::warn!(replicas = self.fleet().summary(), "no order replica is ready");
                     }
@@ -257,17 +264,19 @@ impl Orders {
         member: &Member,
         purchase: &Purchase,
         pace: Pace,
+        alternatives: &[Member],
         requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Outcome, CallError> {
         // A replica that crashed has forgotten which catalogs it asked. `repeated` warns it that any of them may have
         // sold the order.
         let purchase = Purchase { repeated: requests.is_silent(&member.name), ..purchase.clone() };
         requests.record_request(member.name.clone());
+        let give_up = |patience| self.replicas.until_passed_over(member, patience, alternatives);
         let answer = match pace {
-            Pace::Quick => self.replicas.ask_while_up(member, purchase).await,
+            Pace::Quick => self.replicas.ask_until(member, purchase, give_up(Patience::QuickPurchase)).await,
             Pace::Patient => {
-                let call = self.replicas.caller().post(member, paths::BUY_PATIENTLY, &purchase, PATIENT_TIMEOUT);
-                self.fleet().while_up(member, call).await
+                let call = self.replicas.caller().post(member, paths::BUY_PATIENTLY, &purchase, timeouts::PURCHASE);
+                abandon_when(member, give_up(Patience::PatientPurchase), call).await
             }
         };
         match &answer {
@@ -296,17 +305,22 @@ impl Orders {
 
     async fn named(&self, order: &str) -> Result<Receipt, OrderLookupError> {
         let mut candidates = self.ranked();
-        if candidates.is_empty() && self.fleet().until_any_ready(READ_TIMEOUT).await {
+        if candidates.is_empty() && self.fleet().until_any_ready(READY_TIMEOUT).await {
             candidates = self.ranked();
         }
         // As a last resort, ask the replicas that are marked as down. They may have returned since the last probe.
         let (others, ready) = (self.others(&candidates), candidates.len());
         let mut last_error = OrderLookupError::Unreachable;
-        for (place, member) in candidates.into_iter().chain(others).enumerate() {
+        let (members, path) = ([candidates, others].concat(), paths::receipt(order));
+        for (place, member) in members.iter().enumerate() {
             if place >= ready && last_error == OrderLookupError::Unknown {
                 break;
             }
-            match self.replicas.caller().get(&member, &paths::receipt(order), READ_TIMEOUT).await {
+            let call = self.replicas.caller().get(member, &path, timeouts::REQUEST);
+            // A replica that has said that it doesn't know the order is an alternative too.
+            let alternatives =
+                if last_error == OrderLookupError::Unknown { &members[..] } else { &members[place + 1..] };
+            match self.fleet().while_needed(member, alternatives, call).await {
                 Ok(receipt) => {
                     self.replicas.answered(&member.name);
                     return Ok(receipt);

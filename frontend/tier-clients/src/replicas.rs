@@ -5,6 +5,7 @@
 use crate::counter::Counter;
 use crate::serving_replica;
 use cluster::{Member, ReplicaName, Tier};
+use domain::timeouts::Patience;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, RetryBudget, clock};
@@ -85,12 +86,23 @@ where
         answer.unwrap_or_else(|_| Err(CallError::timed_out(member, began.elapsed())))
     }
 
-    /// Sends a request to one replica, and gives up when the replica stops answering probes. If the request was still in the queue,
-    /// the error is definite, so its buyer is left in no doubt.
-    ///
-    /// The call has the whole timeout, however long the request was queued. Otherwise a replica with a slow disk would count as down.
-    pub async fn ask_while_up(&self, member: &Member, question: Q) -> Result<A, CallError> {
-        self.queue(member)?.ask_until(question, self.fleet.until_silent(&member.name)).await
+    /// Sends a request to one replica, unless `give_up` ends first. If the request was still in the queue, the error is definite,
+    /// so its buyer is left in no doubt.
+    pub async fn ask_until(
+        &self,
+        member: &Member,
+        question: Q,
+        give_up: impl Future<Output = ()>,
+    ) -> Result<A, CallError> {
+        self.queue(member)?.ask_until(question, give_up).await
+    }
+
+    /// Waits until a call to `member` should be given up, because it is slow and one of the `alternatives` is ready. Without a retry
+    /// in the budget, they wouldn't be asked, so the call goes on.
+    pub async fn until_passed_over(&self, member: &Member, patience: Patience, alternatives: &[Member]) {
+        let has_retry = || self.budget.lock().unwrap_or_else(PoisonError::into_inner).left(clock::steady_ms()) > 0;
+        let has_better_choice = || alternatives.iter().any(|other| self.fleet.is_ready(&other.name)) && has_retry();
+        self.fleet.until_dispensable(&member.name, Some(patience), has_better_choice).await;
     }
 
     /// Whether a request to this replica would join others that wait for their call.

@@ -51,6 +51,7 @@ async fn bought(
         request_id: request_id::current().map(|id| id.to_string()).unwrap_or_default(),
         ..Purchase::new(order, buyer, Basket::single(item, params.quantity()?))
     };
-    let receipt = app.coordinator.buy_quickly_or_patiently(purchase).await.map_err(|refused| refused.problem())?;
+    let outcome = serve::expiry::within_request(request, app.coordinator.buy_quickly_or_patiently(purchase)).await;
+    let receipt = outcome.map_err(|refused| refused.problem())?;
     Ok(HttpResponse::Ok().json(Bought::new(item, &receipt)))
 }

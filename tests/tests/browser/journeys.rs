@@ -94,9 +94,6 @@ pub(crate) async fn opens_again(owner: &Browser<'_>, shop: &Cluster, path: &str)
 
 /// Kills a replica of this tier during a checkout, and returns its name. The order replicas are paused until then, so that
 /// the purchase can't complete earlier. For the order tier, kills the replica that got the purchase.
-///
-/// Without any order replica, a frontend rightly refuses the purchase after 0.8 s. So nothing in the pause may take long on a busy
-/// machine, as the start or the end of a process does.
 async fn kill_during_checkout(shop: &Cluster, proxy: &HoldingProxy, tier: Tier) -> String {
     let checkout = proxy.next_request().await;
     let before = purchase_counts(shop).await;

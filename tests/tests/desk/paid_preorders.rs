@@ -7,10 +7,10 @@ use futures::future::join_all;
 use reqwest::Method;
 use serde_json::{Value, json};
 use tests::online::{Money, PayingShop};
-use tests::service::{Service, TASK_TIMEOUT, ada, until_status};
+use tests::service::{Service, ada, until_status};
 use tests::special_orders::{BADGER, COMMA, LEDGER, SUPPLIERS, in_days, number_in, receives, waits_for};
 use tests::trade::{EMAIL, PlacedOrder};
-use tests::{Answer, assert_has, assert_lacks, assert_lacks_wording, plain_text, wait_until};
+use tests::{Answer, assert_has, assert_lacks, assert_lacks_wording, plain_text};
 use uuid::Uuid;
 
 /// Book 1 is in the shop, and the others can be ordered.
@@ -145,12 +145,8 @@ async fn sixty_four_guests_get_twenty_five_signed_copies() {
     let guest = async |nth: usize| {
         let (visitor, email) = (&visitors[nth % 2], format!("guest{nth}@example.org"));
         let body = json!({"lines": [{"item": 1, "quantity": 1, "wait": true}], "customer": {"name": "A Guest", "email": email}});
-        wait_until(TASK_TIMEOUT, "the shop decides", async || {
-            let request = visitor.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", &email);
-            let answer = visitor.send(request.json(&body)).await;
-            if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
-        })
-        .await
+        let request = visitor.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", &email);
+        visitor.send(request.json(&body)).await
     };
     let (orders, refusals): (Vec<_>, Vec<_>) =
         join_all((0..64).map(guest)).await.into_iter().partition(|answer| answer.status == 201);

@@ -6,10 +6,10 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::net::{IpAddr, SocketAddr};
 use tests::online::PayingShop;
-use tests::service::{Service, TASK_TIMEOUT, ada, until_status};
+use tests::service::{Service, ada, until_status};
 use tests::special_orders::{LEDGER, SUPPLIERS, orders_for};
 use tests::trade::PlacedOrder;
-use tests::{Answer, ApiClient, Builder, Customer, assert_has, assert_lacks, between, hidden, wait_until};
+use tests::{Answer, ApiClient, Builder, Customer, assert_has, assert_lacks, between, hidden};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpSocket, TcpStream};
 
@@ -33,13 +33,9 @@ async fn order_with(service: &Service, address: &str, customer: Value, (item, co
     let body = json!({"lines": [{"item": item, "quantity": copies, "wait": item == 2}], "customer": customer});
     let key = format!("{address}/{}/{item}/{copies}", customer["email"].as_str().expect("an address"));
     let key = key.replace(' ', "");
-    let send = async || {
-        let request = service.shop.request(Method::POST, "frontend", "/api/v1/orders").header("Idempotency-Key", &key);
-        let request = if address.is_empty() { request } else { request.header("X-Forwarded-For", address) };
-        let answer = Answer::to(request.json(&body)).await;
-        if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
-    };
-    wait_until(TASK_TIMEOUT, "the shop answers", send).await
+    let request = service.shop.request(Method::POST, "frontend", "/api/v1/orders").header("Idempotency-Key", &key);
+    let request = if address.is_empty() { request } else { request.header("X-Forwarded-For", address) };
+    Answer::to(request.json(&body)).await
 }
 
 async fn order(service: &Service, address: &str, name: &str, line: (u32, u32)) -> Answer {
@@ -252,7 +248,7 @@ async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() 
 async fn stall(service: &Service) -> Option<TcpStream> {
     let socket = TcpSocket::new_v4().expect("a socket");
     socket.bind(SocketAddr::new(IpAddr::from([127, 0, 0, 66]), 0)).expect("an address of this machine");
-    let mut stream = socket.connect(service.shop.roster().member("frontend")?.address()).await.ok()?;
+    let mut stream = socket.connect(service.shop.roster().member("frontend")?.listen_address(false)).await.ok()?;
     stream.write_all(b"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n").await.ok()?;
     stream.read(&mut [0; 2048]).await.ok().filter(|length| *length > 0)?;
     stream.write_all(b"GET /healthz HTTP/1.1\r\nX-Slow: ").await.ok()?;

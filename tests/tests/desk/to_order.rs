@@ -106,9 +106,7 @@ async fn more_lines_are_on_order_than_one_object_holds() {
             &picks.chain([("key", key.as_str()), ("supplier", "Sample Press"), ("do", "mark")]).collect::<Vec<_>>(),
         )
         .await;
-    // On a busy machine, reading this much can exceed the cart tier's timeout.
-    let page =
-        tests::service::until_status(200, async || service.desk.opens("/desk/to-order?tab=on-order").await).await;
+    let page = service.desk.opens("/desk/to-order?tab=on-order").await;
     assert_eq!(page.text.matches("value=\"remove ").count(), 1200);
 }
 

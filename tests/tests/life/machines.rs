@@ -1,5 +1,7 @@
 //! Shops on several machines, with customers on another one.
 
+mod far_apart;
+mod names;
 mod over_ssh;
 
 use reqwest::Method;
@@ -65,6 +67,28 @@ impl Shop {
     fn bookend(&self, machine: u8, arguments: &[&str]) -> (Option<i32>, String) {
         let Output { status, stdout, stderr } = self.command(machine, arguments).output().expect("it can be run");
         (status.code(), format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr)))
+    }
+
+    /// Runs a command that must succeed, and returns what it printed.
+    fn succeeds(&self, machine: u8, arguments: &[&str]) -> String {
+        let (status, output) = self.bookend(machine, arguments);
+        assert_eq!(status, Some(0), "{arguments:?}: {output}");
+        output
+    }
+
+    /// Writes an opening stock, and returns its path.
+    fn write_stock(&self, stock: impl IntoIterator<Item = (u32, u64)>) -> String {
+        let file = self.folder.path().join("stock.csv");
+        fs::write(&file, seed::books(stock)).expect("written");
+        file.display().to_string()
+    }
+
+    /// Gives the second machine the secrets of the first.
+    fn copy_secrets(&self) {
+        fs::create_dir_all(self.data(2)).expect("created");
+        for file in ["cluster.id", "cluster.token"] {
+            fs::copy(self.data(1).join(file), self.data(2).join(file)).expect("copied");
+        }
     }
 
     fn url(&self, replica: &str) -> String {

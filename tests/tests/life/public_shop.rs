@@ -6,6 +6,7 @@ use crate::installation::Installation;
 use crate::shop_backups::add_to_env_cfg;
 use authority::Authority;
 use reqwest::Method;
+use rustls::pki_types::{CertificateDer, pem::PemObject as _};
 use std::collections::BTreeSet;
 use std::fs;
 use std::process::Stdio;
@@ -13,7 +14,7 @@ use std::time::Instant;
 use tests::commands::beside;
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::special_orders::{ORDERABLE_STOCK, waits_for};
-use tests::{Answer, Cluster, assert_has};
+use tests::{Answer, Cluster, ShopCertificate, assert_has};
 use tokio::net::TcpStream;
 
 #[tokio::test]
@@ -71,6 +72,35 @@ async fn a_refused_address_changes_nothing() {
         assert_has(&bookend.run(&format!("up --url {url}"), 2).await, &[words]);
         assert_eq!(env_cfg(), before);
     }
+}
+
+#[tokio::test]
+async fn an_own_certificate_is_served_at_the_address_that_up_prints() {
+    let certificate = ShopCertificate::new(-1..90);
+    let shop = Cluster::builder().in_files().carts(0).certificate(&certificate).prepare().await;
+    let free = std::net::TcpListener::bind("127.0.0.1:0").and_then(|socket| socket.local_addr()).expect("a port");
+    let url = format!("https://shop.example:{}", free.port());
+    let bookend = Installation::new(&shop);
+    add_to_env_cfg(&shop, &format!("url={url}\n"));
+    let advice = format!("Run `bookend up --url {url}`");
+    assert_has(&bookend.run("up", 0).await, &[&advice]);
+    assert_has(&bookend.run("status", 1).await, &[&advice]);
+
+    assert_has(&bookend.run(&format!("up --url {url}"), 0).await, &[&format!("The shop:     {url}/")]);
+    bookend.run("status", 0).await;
+    let mut roots = rustls::RootCertStore::empty();
+    roots.add(CertificateDer::from_pem_file(certificate.files().certificate).expect("a file")).expect("a certificate");
+    let tls = rustls::ClientConfig::builder_with_provider(web_client::cryptography());
+    let tls = tls.with_safe_default_protocol_versions().expect("TLS").with_root_certificates(roots);
+    let browser = web_client::with_tls(tls.with_no_client_auth()).resolve("shop.example", free).build();
+    Answer::to(browser.expect("a client").get(format!("{url}/lookup?id=1"))).await.has_status(200);
+
+    let other = url.replace("shop.example", "www.shop.example");
+    assert_has(&bookend.run(&format!("up --url {other}"), 0).await, &["is not a certificate for www.shop.example"]);
+    bookend.run("status", 1).await;
+
+    bookend.run(&format!("up --url {url} --behind-proxy"), 0).await;
+    assert!(TcpStream::connect(free).await.is_err(), "the port is left to the proxy");
 }
 
 /// Returns the shop's program, and its future address.
@@ -187,7 +217,7 @@ async fn hold_connections(shop: &Cluster, limits: &str, count: usize) -> (tokio:
         .arg(tests::bookend().path());
     let frontend =
         tokio::process::Command::from(command).stdout(Stdio::null()).kill_on_drop(true).spawn().expect("it runs");
-    let address = shop.roster().member("frontend").expect("a frontend").address();
+    let address = shop.roster().member("frontend").expect("a frontend").listen_address(false);
     let connect = async || TcpStream::connect(address).await.map_err(|error| error.to_string());
     let mut streams = vec![tests::wait_until(TASK_TIMEOUT, "the frontend listens", connect).await];
     for _ in 1..count {

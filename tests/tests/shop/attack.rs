@@ -10,7 +10,6 @@ use std::fs;
 use std::time::Duration;
 use tests::endpoints::{Endpoint, Guard, Style, endpoints, example_path};
 use tests::raw::{self, Then};
-use tests::service::until_status;
 use tests::{Answer, Bought, Cluster, seed, wait_until};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
@@ -252,7 +251,7 @@ async fn callers_that_send_a_byte_a_second_are_disconnected_while_others_are_ser
     let shop = shop().await;
     let mut slow = JoinSet::new();
     for replica in ["frontend", "catalogA", "orderA"] {
-        let address = shop.roster().member(replica).expect("it is there").address();
+        let address = shop.roster().member(replica).expect("it is there").listen_address(false);
         for caller in 0..CALLERS {
             slow.spawn(send_slowly(address, SLOW_REQUESTS[caller % SLOW_REQUESTS.len()]));
         }
@@ -280,7 +279,7 @@ async fn oversized_and_endless_bodies_are_refused_early_and_take_no_memory() {
     let before = contents(&shop).await;
     let huge = raw::request("POST", b"/buy", &[("Content-Type", b"application/json")], &vec![b' '; 8 << 20]);
     for (replica, target) in [("frontend", "/buy"), ("catalogA", "/internal/import"), ("orderA", "/internal/orders")] {
-        let address = shop.roster().member(replica).expect("it is there").address();
+        let address = shop.roster().member(replica).expect("it is there").listen_address(false);
         let huge = if target == "/buy" { huge.clone() } else { raw::request("POST", target.as_bytes(), &[], &huge) };
         let answers = join_all((0..CALLERS).map(|_| raw::exchange(address, &huge, Then::Waits))).await;
         for answer in answers {
@@ -291,7 +290,7 @@ async fn oversized_and_endless_bodies_are_refused_early_and_take_no_memory() {
         assert_small_memory(&shop);
     }
     // Sends endless chunks to an address that reads bodies and to one that does not.
-    let address = shop.roster().member("frontend").expect("it is there").address();
+    let address = shop.roster().member("frontend").expect("it is there").listen_address(false);
     let endless = |target: &'static str| async move {
         let mut stream = TcpStream::connect(address).await.expect("accepted");
         let head = format!("POST {target} HTTP/1.1\r\nHost: shop\r\nTransfer-Encoding: chunked\r\n\r\n");
@@ -311,7 +310,7 @@ async fn oversized_and_endless_bodies_are_refused_early_and_take_no_memory() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn more_connections_than_there_are_places_delay_others_and_do_not_shut_them_out() {
     let shop = shop().await;
-    let address = shop.roster().member("frontend").expect("it is there").address();
+    let address = shop.roster().member("frontend").expect("it is there").listen_address(false);
     // Opens more connections than the server's 4,096, if this process may open so many files.
     let limits = fs::read_to_string("/proc/self/limits").unwrap_or_default();
     let files =
@@ -362,11 +361,10 @@ async fn assert_distinct_requests_leave_nothing(each: usize) {
     };
     for chunk in (0..each).collect::<Vec<_>>().chunks(20) {
         let requests = chunk.iter().flat_map(|nth| ask(*nth));
-        // On a busy machine, such a burst can delay the catalogs beyond their timeout. Then 503 is the right answer.
-        let repeat = |(status, request): (u16, RequestBuilder)| {
-            until_status(status, async move || Answer::to(request.try_clone().expect("a body in memory")).await)
+        let send = async |(status, request): (u16, RequestBuilder)| {
+            Answer::to(request).await.has_status(status);
         };
-        join_all(requests.map(repeat)).await;
+        join_all(requests.map(send)).await;
     }
     let metrics = shop.get("frontend", "/metrics").await.text;
     let figures = metrics.lines().filter(|line| !line.contains(r#"status="5xx""#)).count();

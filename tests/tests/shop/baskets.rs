@@ -167,17 +167,6 @@ async fn unreachable_basket_is_refused_whole_and_sold_on_retry() {
     assert_eq!(shop.sold().await, basket);
 }
 
-/// Retries with the same key while the answer is 503, as the API documents. This can happen on a busy machine.
-async fn order_patiently(customer: &Customer, basket: &Basket, key: &str) -> Answer {
-    for _ in 0..10 {
-        let answer = orders(customer, basket, key).await;
-        if answer.status != 503 {
-            return answer;
-        }
-    }
-    orders(customer, basket, key).await
-}
-
 /// Buys baskets of three items, without those that fell short, until all are sold out. Fails on any other refusal.
 async fn buy_baskets(shop: &Cluster, nth: u32, items: u32) -> Vec<Order> {
     let customer = shop.customer();
@@ -187,7 +176,7 @@ async fn buy_baskets(shop: &Cluster, nth: u32, items: u32) -> Vec<Order> {
         let mut basket: Basket = in_stock.iter().take(3).map(|item| (*item, u64::from(1 + (nth + item) % 2))).collect();
         let key = Uuid::new_v4().to_string();
         while !basket.is_empty() {
-            let answer = order_patiently(&customer, &basket, &key).await;
+            let answer = orders(&customer, &basket, &key).await;
             if answer.status == 201 {
                 confirmed.push(bought(&answer, &basket));
                 break;

@@ -59,7 +59,8 @@ async fn every_route_has_its_methods_and_caching() {
         let routed = methods(endpoint.tier, &example_path(endpoint));
         for method in ["GET", "HEAD", "POST", "PUT", "DELETE", "PATCH"] {
             let request = raw::request(method, example_path(endpoint).as_bytes(), &[], b"");
-            let answer = raw::exchange(member.address(), &request, raw::Then::Waits).await.expect("an answer");
+            let answer =
+                raw::exchange(member.listen_address(false), &request, raw::Then::Waits).await.expect("an answer");
             let what = format!("{} {method} {}: {answer}", member.name, endpoint.path);
             match (routed.contains(method), method) {
                 (true, "HEAD") => assert_ne!(answer.status, 405, "{what}"),

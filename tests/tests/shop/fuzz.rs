@@ -107,7 +107,7 @@ async fn send(shop: &Cluster, all: Vec<FuzzRequest>) -> (BTreeMap<u16, usize>, V
     let outcomes = stream::iter(all).map(|sent| async move {
         let member = shop.roster().member(&sent.replica).expect("a replica of this shop");
         let then = if sent.noise.is_http { raw::Then::Waits } else { raw::Then::Ends };
-        let outcome = raw::exchange(member.address(), &sent.noise.bytes, then).await;
+        let outcome = raw::exchange(member.listen_address(false), &sent.noise.bytes, then).await;
         // If a request is not valid HTTP, the server may wait for its end or close the connection.
         if !sent.noise.is_http && outcome.is_err() { Ok(None) } else { sent.judge(outcome).map(Some) }
     });

@@ -21,17 +21,11 @@ enum Counter {
 }
 
 impl Counter {
-    /// On a busy machine, the answer may be "ask again with the same key".
     async fn buys(&self, shop: &Cluster, item: u32, quantity: u64) -> Result<Bought, Answer> {
-        let (key, mut retries) = (Uuid::new_v4().to_string(), 0..5);
-        loop {
-            let answer = match self {
-                Self::Frontend(customer) => customer.buys_with_key(item, quantity, &key).await,
-                Self::Order(order) => shop.operator().buys(order, item, quantity, &key).await,
-            };
-            if !answer.as_ref().is_err_and(|answer| answer.status == 503) || retries.next().is_none() {
-                return answer;
-            }
+        let key = Uuid::new_v4().to_string();
+        match self {
+            Self::Frontend(customer) => customer.buys_with_key(item, quantity, &key).await,
+            Self::Order(order) => shop.operator().buys(order, item, quantity, &key).await,
         }
     }
 }

@@ -69,7 +69,7 @@ fn a_member_knows_its_tier_letter_and_peers() {
     let roster = read(&format!("{SMALLEST}catalogC_ip=127.0.0.1\ncatalogC_port=8020\n"));
     let catalog = roster.member("catalogC").expect("it is in the file");
     assert_eq!((catalog.tier, catalog.letter, catalog.port), (Tier::Catalog, 'C', 8020));
-    assert_eq!(catalog.address(), "127.0.0.1:8020".parse().expect("an address"));
+    assert_eq!(catalog.address(), "127.0.0.1:8020");
     assert_eq!(roster.peers_of(&catalog.name).iter().map(|peer| peer.name.as_str()).collect::<Vec<_>>(), ["catalogA"]);
     let frontend = roster.member("frontend").expect("it is in the file");
     assert_eq!((frontend.tier, frontend.letter), (Tier::Frontend, 'A'));
@@ -99,7 +99,7 @@ fn localhost_and_an_ipv6_address_are_addresses() {
     assert_eq!(roster.members()[0].url(), "http://127.0.0.1:8011");
     if UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok() {
         let roster = read(&SMALLEST.replace("127.0.0.1", "::1"));
-        assert_eq!(roster.members()[0].ip, IpAddr::V6(Ipv6Addr::LOCALHOST));
+        assert_eq!(roster.members()[0].host, IpAddr::V6(Ipv6Addr::LOCALHOST).into());
         assert_eq!(roster.members()[0].url(), "http://[::1]:8011");
     } else {
         assert!(mistakes_in(&SMALLEST.replace("127.0.0.1", "::1")).contains("not an address of this machine"));
@@ -109,7 +109,7 @@ fn localhost_and_an_ipv6_address_are_addresses() {
 #[test]
 fn a_member_that_listens_everywhere_is_called_on_the_loopback_address() {
     let roster = read(&SMALLEST.replace("127.0.0.1", "0.0.0.0"));
-    assert_eq!(roster.members()[0].address().to_string(), "0.0.0.0:8011");
+    assert_eq!(roster.members()[0].address(), "0.0.0.0:8011");
     assert_eq!(roster.members()[0].url(), "http://127.0.0.1:8011");
 }
 
@@ -139,7 +139,7 @@ fn the_message_for_an_unknown_key_has_the_nearest_key_or_the_valid_forms() {
          `backup_dir`, `backup_every`, `backup_keep`, `backup_recipient`, `backup_command`, `backup_s3_endpoint`, `backup_s3_bucket`, \
          `backup_s3_region`, `backup_s3_key_id`, `backup_s3_secret`, `alarm_after`, `alarm_url`, `heartbeat_url`, \
          `webhook_url`, `webhook_secret`, \
-         `trusted_proxies`, `url`, `acme`, `acme_directory`, `acme_http_port`, or the name \
+         `trusted_proxies`, `url`, `acme`, `acme_directory`, `acme_http_port`, `listen_at_url`, or the name \
          of a replica followed by _ip or _port, and a replica is `catalogA` to `catalogZ`, `orderA` to `orderZ`, `cartA` to `cartZ`, or `frontend`, \
          `frontendB` to `frontendZ`"
     );
@@ -185,12 +185,12 @@ fn one_port_cannot_serve_two_replicas_on_one_address() {
 }
 
 #[test]
-fn a_name_is_not_an_address() {
-    for value in ["example.org", "127.0.0.1:8011", "127.0.0", "fe80::1%eth0", "12 7.0.0.1"] {
+fn a_mistyped_address_is_not_a_name() {
+    for value in ["shop.example:8011", "127.0.0.1:8011", "127.0.0", "fe80::1%eth0", "12 7.0.0.1"] {
         let message = mistakes_in(&SMALLEST.replace("catalogA_ip=127.0.0.1", &format!("catalogA_ip={value}")));
         let expected = format!(
-            "env.cfg has 1 mistake:\n  line 3: `catalogA_ip` is {value:?}: use an address such as 127.0.0.1 or ::1, \
-             or localhost; other names are not looked up"
+            "env.cfg has 1 mistake:\n  line 3: `catalogA_ip` is {value:?}: use an IP address such as 192.0.2.10, \
+             or a host name such as shop1.internal, without a port"
         );
         assert_eq!(message, expected);
     }
@@ -208,7 +208,7 @@ fn replicas_on_several_machines_need_addresses_that_the_others_can_reach() {
     );
     let apart = Roster::parse(&mixed.replace("127.0.0.1", "192.0.2.8"), Path::new("env.cfg")).expect("a correct file");
     assert!(apart.spans_machines() && !apart.members()[0].is_here());
-    assert_eq!(apart.members()[0].listen_address().to_string(), "0.0.0.0:8011", "its address may be translated");
+    assert_eq!(apart.members()[0].listen_address(true).to_string(), "0.0.0.0:8011", "its address may be translated");
     let here = Roster::parse(SMALLEST, Path::new("env.cfg")).expect("a correct file");
     assert!(!here.spans_machines());
 }

@@ -218,7 +218,7 @@ async fn a_missing_server_does_not_change_the_view() {
 #[tokio::test]
 async fn a_static_membership_always_lists_all_members() {
     let roster = tier::roster("127.0.0.1:1");
-    let text = roster.members().iter().map(|one| format!("{0}_ip={1}\n{0}_port={2}\n", one.name, one.ip, one.port));
+    let text = roster.members().iter().map(|one| format!("{0}_ip={1}\n{0}_port={2}\n", one.name, one.host, one.port));
     let text: String = text.collect();
     let roster = cluster::Roster::parse(&text, "env.cfg".as_ref()).expect("no mistakes");
     let cluster = CLUSTER.parse().expect("an id");

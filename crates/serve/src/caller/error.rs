@@ -2,8 +2,9 @@
 
 use cluster::{Member, ReplicaName};
 use domain::{Problem, ProblemKind};
-use public_api::classic::Failure;
+use public_api::classic;
 use std::error::Error;
+use std::io;
 use std::time::Duration;
 
 /// Why a call failed.
@@ -83,6 +84,11 @@ impl CallError {
         }
     }
 
+    /// Whether the replica refused the request because it had arrived too late.
+    pub(crate) fn has_expired(&self) -> bool {
+        matches!(self, Self::Refused { problem, .. } if problem.kind == ProblemKind::Expired)
+    }
+
     /// The replica that was called.
     pub fn to(&self) -> &ReplicaName {
         match self {
@@ -93,15 +99,6 @@ impl CallError {
             | Self::Malformed { to, .. }
             | Self::Busy { to } => to,
         }
-    }
-
-    /// An error before the head of a response.
-    pub(super) fn unsent(to: &Member, error: reqwest::Error) -> Self {
-        // This includes a connection timeout, after which nothing was sent.
-        if error.is_connect() || error.is_builder() {
-            return Self::Unreachable { to: to.name.clone(), reason: root_cause(&error) };
-        }
-        Self::broken(to, error)
     }
 
     pub(super) fn broken(to: &Member, error: reqwest::Error) -> Self {
@@ -125,6 +122,37 @@ impl CallError {
     }
 }
 
+/// A failed exchange, with what a prober needs to know.
+pub(crate) struct Failure {
+    pub(crate) error: CallError,
+    /// Whether the machine said that nothing listens at the port. Such an attempt costs neither side a handshake.
+    pub(crate) is_refusal: bool,
+}
+
+impl Failure {
+    /// An error before the head of a response.
+    pub(super) fn unsent(to: &Member, error: reqwest::Error) -> Self {
+        // This includes a connection timeout, after which nothing was sent.
+        if !error.is_connect() && !error.is_builder() {
+            return CallError::broken(to, error).into();
+        }
+        let kind = causes(&error).find_map(|cause| cause.downcast_ref::<io::Error>()).map(io::Error::kind);
+        let reason = if causes(&error).any(|cause| cause.to_string() == "dns error") {
+            format!("the name {} has no address ({})", to.host, root_cause(&error))
+        } else {
+            root_cause(&error)
+        };
+        let is_refusal = kind == Some(io::ErrorKind::ConnectionRefused);
+        Self { error: CallError::Unreachable { to: to.name.clone(), reason }, is_refusal }
+    }
+}
+
+impl From<CallError> for Failure {
+    fn from(error: CallError) -> Self {
+        Self { error, is_refusal: false }
+    }
+}
+
 /// Converts a failed call to a problem: the other replica's own, or 503 if it sent none.
 impl From<CallError> for Problem {
     fn from(error: CallError) -> Self {
@@ -145,7 +173,7 @@ fn problem(status: u16, body: &[u8]) -> Problem {
     if let Ok(problem) = serde_json::from_slice::<Problem>(body) {
         return Problem { status, ..problem };
     }
-    let detail = serde_json::from_slice::<Failure>(body)
+    let detail = serde_json::from_slice::<classic::Failure>(body)
         .map_or_else(|_| format!("It answered {status} without saying why."), |failure| failure.message);
     // Neither states whether the call had an effect. After a client error it had none; after a server error it may have.
     let definite = status < 500;
@@ -154,11 +182,11 @@ fn problem(status: u16, body: &[u8]) -> Problem {
 
 /// Returns the innermost error; the outer ones only repeat it.
 fn root_cause(error: &reqwest::Error) -> String {
-    let mut cause: &dyn Error = error;
-    while let Some(inner) = cause.source() {
-        cause = inner;
-    }
-    cause.to_string()
+    causes(error).last().map(ToString::to_string).unwrap_or_default()
+}
+
+fn causes(error: &reqwest::Error) -> impl Iterator<Item = &(dyn Error + 'static)> {
+    std::iter::successors(Some::<&(dyn Error + 'static)>(error), |&cause| cause.source())
 }
 
 #[cfg(test)]

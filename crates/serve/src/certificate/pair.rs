@@ -129,7 +129,7 @@ impl Pair {
         certificate.valid_dns_names().map(str::to_ascii_lowercase).collect()
     }
 
-    fn covers(&self, name: &str) -> bool {
+    pub(super) fn covers(&self, name: &str) -> bool {
         match (ServerName::try_from(name), self.own_certificate()) {
             (Ok(name), Some(certificate)) => certificate.verify_is_valid_for_subject_name(&name).is_ok(),
             // A wildcard is not the name of a server.

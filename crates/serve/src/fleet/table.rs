@@ -58,9 +58,21 @@ pub struct Seen {
 
 /// The result of a probe.
 pub(super) enum Finding {
-    Ready { report: Report, rtt_us: u64 },
-    NotReady { reason: String, report: Option<Report> },
-    Down { reason: String },
+    Ready {
+        report: Report,
+        rtt_us: u64,
+    },
+    NotReady {
+        reason: String,
+        report: Option<Report>,
+    },
+    /// No answer yet. The member may only be slow.
+    Silent {
+        reason: String,
+    },
+    Down {
+        reason: String,
+    },
 }
 
 /// What a member reports about itself.
@@ -117,7 +129,7 @@ impl Seen {
                 self.store(report.unwrap_or_default());
                 State::NotReady(reason)
             }
-            Finding::Down { reason } => State::Down(reason),
+            Finding::Silent { reason } | Finding::Down { reason } => State::Down(reason),
         }
     }
 }
@@ -134,6 +146,8 @@ struct Row {
     seen: Seen,
     /// Number of times that callers have marked this member down.
     marks: u64,
+    /// Whether it counts as down only because its answers are late. It was ready before, for all we know.
+    may_be_slow: bool,
     /// When it stopped being ready, or was first watched; `None` while it is ready.
     outage_start: Option<Instant>,
     /// Whether the log has a warning about the current outage.
@@ -146,6 +160,7 @@ impl Table {
         let unknown = |member: &Member| Row {
             seen: Seen::unknown(member, since_ms),
             marks: 0,
+            may_be_slow: false,
             outage_start: Some(Instant::now()),
             has_warning: false,
         };
@@ -165,6 +180,10 @@ impl Table {
         self.rows.borrow().iter().any(|row| row.seen.member.name == *name && matches!(row.seen.state, State::Down(_)))
     }
 
+    pub(super) fn may_be_slow(&self, name: &ReplicaName) -> bool {
+        self.rows.borrow().iter().any(|row| row.seen.member.name == *name && row.may_be_slow)
+    }
+
     pub(super) fn is_starting(&self) -> bool {
         self.start.elapsed() < GRACE
     }
@@ -175,14 +194,14 @@ impl Table {
         start.map_or(Duration::ZERO, |start| start.elapsed())
     }
 
-    /// Returns the ready members, or if there are none, those in unknown state.
+    /// Returns the ready members, or if there are none, those that may be ready.
     pub(super) fn candidates(&self) -> Vec<Member> {
         let rows = self.rows.borrow();
-        let in_state = |state: &State| -> Vec<Member> {
-            rows.iter().filter(|row| row.seen.state == *state).map(|row| row.seen.member.clone()).collect()
+        let select = |is_fit: fn(&Row) -> bool| -> Vec<Member> {
+            rows.iter().filter(|row| is_fit(row)).map(|row| row.seen.member.clone()).collect()
         };
-        let ready = in_state(&State::Ready);
-        if ready.is_empty() { in_state(&State::Unknown) } else { ready }
+        let ready = select(|row| row.seen.state == State::Ready);
+        if ready.is_empty() { select(|row| row.seen.state == State::Unknown || row.may_be_slow) } else { ready }
     }
 
     /// Waits until `condition` is true for any member.
@@ -215,8 +234,13 @@ impl Table {
                 recorded = false;
                 return false;
             }
-            let state = row.seen.found(finding);
-            row.enter(state)
+            match finding {
+                Finding::Silent { reason } => row.fall_silent(reason),
+                finding => {
+                    let state = row.seen.found(finding);
+                    row.enter(state)
+                }
+            }
         });
         recorded
     }
@@ -225,6 +249,14 @@ impl Table {
         self.with_row(name, |row| {
             row.marks += 1;
             row.enter(State::Down(reason.to_owned()))
+        });
+    }
+
+    pub(super) fn mark_silent(&self, name: &ReplicaName, reason: String) {
+        self.with_row(name, |row| {
+            // Only the first report counts. Each further one would void the probe in progress, and delay the member's return.
+            row.marks += u64::from(!matches!(row.seen.state, State::Down(_)));
+            row.fall_silent(reason)
         });
     }
 
@@ -250,6 +282,18 @@ impl Table {
 }
 
 impl Row {
+    /// Records that an answer is late. Returns whether the kind of the state changed.
+    fn fall_silent(&mut self, reason: String) -> bool {
+        let may_be_slow = match self.seen.state {
+            State::Down(_) => return false,
+            State::Unknown | State::Ready => true,
+            State::NotReady(_) => false,
+        };
+        let changed = self.enter(State::Down(reason));
+        self.may_be_slow = may_be_slow;
+        changed
+    }
+
     /// Sets the state. Returns whether its kind changed, not only its text.
     fn enter(&mut self, state: State) -> bool {
         let changed = std::mem::discriminant(&self.seen.state) != std::mem::discriminant(&state);
@@ -261,6 +305,7 @@ impl Row {
             self.outage_start = (state != State::Ready).then(|| self.outage_start.unwrap_or_else(Instant::now));
         }
         self.seen.state = state;
+        self.may_be_slow = false;
         changed
     }
 
@@ -298,7 +343,7 @@ mod tests {
     fn member(text: &str) -> Member {
         let name = name(text);
         let (tier, letter) = (name.tier(), name.letter());
-        Member { name, tier, letter, ip: Ipv4Addr::LOCALHOST.into(), port: 1 }
+        Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port: 1 }
     }
 
     fn pair() -> Table {
@@ -322,6 +367,23 @@ mod tests {
         table.record(1, Finding::Down { reason: "gone".into() }, 0);
         assert_eq!(names(&table), ["orderA"]);
         table.record(0, Finding::NotReady { reason: "starting".into(), report: None }, 0);
+        assert_eq!(names(&table), Vec::<String>::new());
+    }
+
+    #[test]
+    fn a_silent_member_is_the_last_resort_until_a_probe_has_failed() {
+        let table = pair();
+        let late = || Finding::Silent { reason: "late".into() };
+        table.record(1, good(), 0);
+        table.record(0, late(), 0);
+        assert_eq!(names(&table), ["orderB"]);
+        table.mark_silent(&name("orderB"), "late".into());
+        assert_eq!(names(&table), ["orderA", "orderB"]);
+        table.record(0, Finding::Down { reason: "timed out".into() }, 0);
+        table.record(0, late(), 0);
+        assert_eq!(names(&table), ["orderB"]);
+        table.record(1, Finding::NotReady { reason: "catching up".into(), report: None }, 0);
+        table.record(1, late(), 0);
         assert_eq!(names(&table), Vec::<String>::new());
     }
 

@@ -2,7 +2,6 @@
 
 use cluster::{Member, ReplicaName};
 use std::io;
-use std::net::SocketAddr;
 
 /// Why a server can't start, or has failed.
 #[derive(Debug, thiserror::Error)]
@@ -11,21 +10,21 @@ pub enum ServeError {
         "{replica} cannot listen on {address}: the port is in use. Stop the program that is using it (`ss -ltnp` \
          shows which), or give {replica} another port in env.cfg"
     )]
-    PortInUse { replica: ReplicaName, address: SocketAddr },
+    PortInUse { replica: ReplicaName, address: String },
     /// The address belongs to another machine.
     #[error("{replica} cannot listen on {address}: this machine has no such address. Correct {replica}_ip in env.cfg")]
-    AddressNotHere { replica: ReplicaName, address: SocketAddr },
+    AddressNotHere { replica: ReplicaName, address: String },
     /// The port needs administrator rights.
     #[error(
         "{replica} cannot listen on {address}: this user is not allowed to use that port. Give {replica} a port above \
          1023 in env.cfg"
     )]
-    Forbidden { replica: ReplicaName, address: SocketAddr },
+    Forbidden { replica: ReplicaName, address: String },
     /// Another error while it tried to listen.
     #[error("{replica} cannot listen on {address}: {error}")]
     CannotListen {
         replica: ReplicaName,
-        address: SocketAddr,
+        address: String,
         /// The error of the operating system. It is part of the message, so it is not the `source`.
         error: io::Error,
     },

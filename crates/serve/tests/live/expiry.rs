@@ -53,7 +53,7 @@ async fn a_request_that_arrives_after_the_timeout_of_its_caller_is_refused() {
     let shop = start(member("catalogA", 0), &secrets, routes);
     let (listener, port) = listener().await;
     let (holds, mut held) = mpsc::unbounded_channel();
-    let relay = tokio::spawn(network(listener, shop.member.address(), holds));
+    let relay = tokio::spawn(network(listener, shop.member.listen_address(false), holds));
     let (through, caller) = (member("catalogA", port), caller(&secrets));
     let fleet = Fleet::watch(caller.clone(), vec![through.clone()]);
     assert!(fleet.until_ready(&through.name, WAIT_TIMEOUT).await);
@@ -62,12 +62,12 @@ async fn a_request_that_arrives_after_the_timeout_of_its_caller_is_refused() {
     assert!(matches!(outcome, Err(CallError::TimedOut { .. })), "{outcome:?}");
     let request = held.recv().await.unwrap();
     sleep(DEADLINE).await;
-    let answer = deliver(&request, shop.member.address()).await;
+    let answer = deliver(&request, shop.member.listen_address(false)).await;
     assert!(answer.starts_with("HTTP/1.1 503") && answer.contains("expired"), "{answer}");
 
     let outcome = tokio::spawn(async move { caller.post::<_, u32>(&through, "/buy", &7, WAIT_TIMEOUT).await });
     let request = held.recv().await.unwrap();
-    let answer = deliver(&request, shop.member.address()).await;
+    let answer = deliver(&request, shop.member.listen_address(false)).await;
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
     outcome.abort();
     relay.abort();

@@ -95,15 +95,37 @@ async fn a_member_is_not_ready_with_a_reason_until_it_reports_that_it_is() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_that_does_not_listen_or_respond_is_down() {
+async fn a_silent_member_is_down_but_only_a_refusing_one_is_gone() {
     let secrets = secrets();
     let (_listener, port) = listener().await;
-    for port in [port, free_port().await] {
+    for (port, is_gone) in [(port, false), (free_port().await, true)] {
         let fleet = watch(&secrets, &[&member("catalogA", port)]);
         timeout(WAIT_TIMEOUT, fleet.until_down(&fleet.members()[0].name)).await.unwrap();
         assert!(matches!(fleet.view()[0].state, State::Down(_)));
-        assert!(fleet.ready().is_empty());
+        assert_eq!((fleet.is_gone(&fleet.members()[0].name), fleet.ready().is_empty()), (is_gone, is_gone));
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_member_whose_connections_take_longer_than_a_probe_is_patient_becomes_ready() {
+    let secrets = secrets();
+    let shop = start(member("catalogA", 0), &secrets, no_routes);
+    let (listener, port) = listener().await;
+    let target = shop.member.address();
+    let relay = tokio::spawn(async move {
+        while let Ok((mut client, _)) = listener.accept().await {
+            let target = target.clone();
+            tokio::spawn(async move {
+                tokio::time::sleep(Duration::from_secs(2)).await;
+                let mut server = tokio::net::TcpStream::connect(target).await?;
+                tokio::io::copy_bidirectional(&mut client, &mut server).await
+            });
+        }
+    });
+    let fleet = Fleet::watch(caller(&secrets).encrypting(), vec![member("catalogA", port)]);
+    assert!(fleet.until_any_ready(WAIT_TIMEOUT).await);
+    relay.abort();
+    shop.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

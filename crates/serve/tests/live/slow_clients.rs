@@ -185,11 +185,11 @@ async fn a_busy_server_closes_the_connection_of_a_body_that_it_did_not_read() {
     let shop = start_within(limits, member("catalogA", 0), &secrets(), |config: &mut ServiceConfig| {
         let blocks_its_thread = async || {
             std::thread::sleep(DISCONNECT * 3);
-            actix_web::HttpResponse::NoContent().finish()
+            HttpResponse::NoContent().finish()
         };
         config.route("/busy", web::post().to(blocks_its_thread));
     });
-    let request = "POST /busy HTTP/1.1\r\nHost: shop\r\nContent-Length: 2\r\n\r\n";
+    let request = "POST /busy HTTP/1.1\r\nHost: shop\r\nContent-Length: 2\r\n\r\n{}";
     let response = send_slow_request(&shop, request, "").await;
     assert!(response.starts_with("HTTP/1.1 204"), "{response}");
     shop.stop().await;

@@ -3,7 +3,7 @@
 use actix_web::web::ServiceConfig;
 use cluster::{Member, Secrets};
 use serve::{Bound, Caller, Certificate, Limits, Readiness, ServeError, Server, Stopper};
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
@@ -22,7 +22,7 @@ pub(crate) fn secrets() -> Secrets {
 pub(crate) fn member(name: &str, port: u16) -> Member {
     let name: cluster::ReplicaName = name.parse().unwrap();
     let (tier, letter) = (name.tier(), name.letter());
-    Member { name, tier, letter, ip: IpAddr::V4(Ipv4Addr::LOCALHOST), port }
+    Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port }
 }
 
 /// A client without credentials.

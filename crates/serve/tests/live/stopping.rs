@@ -42,7 +42,7 @@ async fn a_server_that_is_stopping_finishes_accepted_requests_and_accepts_no_oth
     timeout(WAIT_TIMEOUT, gate.begun.acquire()).await.unwrap().unwrap().forget();
 
     shop.stopper.stop();
-    refused(shop.member.address()).await;
+    refused(shop.member.listen_address(false)).await;
     assert!(!shop.readiness.is_ready());
     assert!(!shop.ended.is_finished());
 
@@ -60,7 +60,7 @@ async fn a_second_stop_signal_ends_a_server_at_once() {
     timeout(WAIT_TIMEOUT, gate.begun.acquire()).await.unwrap().unwrap().forget();
 
     shop.stopper.stop();
-    refused(shop.member.address()).await;
+    refused(shop.member.listen_address(false)).await;
     shop.stopper.stop();
     timeout(WAIT_TIMEOUT, shop.ended).await.unwrap().unwrap().unwrap();
     assert!(timeout(WAIT_TIMEOUT, request).await.unwrap().unwrap().is_err(), "its request was cut off");
@@ -88,7 +88,7 @@ async fn the_error_for_a_port_in_use_states_the_remedy() {
     let error = bind(&second, &secrets, |_: &mut ServiceConfig| {}).err().unwrap();
     assert!(matches!(error, ServeError::PortInUse { .. }));
     let actual = error.to_string();
-    for part in ["orderB", &first.member.address().to_string(), "in use", "env.cfg"] {
+    for part in ["orderB", &first.member.address(), "in use", "env.cfg"] {
         assert!(actual.contains(part), "{actual}");
     }
     first.stop().await;
@@ -98,7 +98,7 @@ async fn the_error_for_a_port_in_use_states_the_remedy() {
 async fn an_address_of_another_machine_has_its_own_error() {
     let mut elsewhere = member("orderA", 0);
     // 192.0.2.0/24 is reserved for documentation, so no machine has this address.
-    elsewhere.ip = "192.0.2.1".parse().unwrap();
+    elsewhere.host = "192.0.2.1".parse().unwrap();
     let error = bind(&elsewhere, &secrets(), |_: &mut ServiceConfig| {}).err().unwrap();
     assert!(matches!(error, ServeError::AddressNotHere { .. }), "{error}");
 }

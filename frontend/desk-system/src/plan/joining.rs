@@ -18,11 +18,11 @@ pub(crate) fn next_name(tier: Tier, statuses: &[ReplicaStatus]) -> Option<Replic
 pub(crate) fn steps(texts: DeskPlanTexts, name: &ReplicaName, written: &[Member]) -> Vec<OperatorStep> {
     let mut steps = Vec::new();
     if written.iter().all(|member| member.name != *name) {
-        let ip = written.iter().find(|member| member.tier == name.tier()).or(written.first());
-        let ip = ip.map_or_else(|| "127.0.0.1".to_owned(), |member| member.ip.to_string());
+        let host = written.iter().find(|member| member.tier == name.tier()).or(written.first());
+        let host = host.map_or_else(|| "127.0.0.1".to_owned(), |member| member.host.to_string());
         let port = written.iter().map(|member| member.port).max().and_then(|port| port.checked_add(1));
         let port = port.map_or_else(|| "PORT".to_owned(), |port| port.to_string());
-        let lines = [format!("{name}_ip={ip}"), format!("{name}_port={port}")];
+        let lines = [format!("{name}_ip={host}"), format!("{name}_port={port}")];
         let says = texts.write_lines();
         steps.push(OperatorStep { says: says.into(), lines: lines.into() });
     }

@@ -18,7 +18,7 @@ pub(super) fn name(text: &str) -> ReplicaName {
 fn member(text: &str, port: u16) -> Member {
     let name = name(text);
     let (tier, letter) = (name.tier(), name.letter());
-    Member { name, tier, letter, ip: Ipv4Addr::LOCALHOST.into(), port }
+    Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port }
 }
 
 /// Creates members of env.cfg, with ports from 8010.

@@ -215,7 +215,16 @@ impl Browse {
     ) -> Answer<Found<T>> {
         self.0.cache.count_miss();
         let shown = |asked_at: Instant| Age::since(asked_at, Instant::now()) < Age::TooOld;
-        match (fetch.await, cached) {
+        let fetched = match &cached {
+            Some((_, asked_at)) if shown(*asked_at) => tokio::select! {
+                biased;
+                fetched = fetch => Some(fetched),
+                () = self.0.catalogs.until_all_silent() => None,
+            },
+            Some(_) | None => Some(fetch.await),
+        };
+        let fetched = fetched.unwrap_or_else(|| Err(CatalogsError::silent().into()));
+        match (fetched, cached) {
             (Ok(value), _) => Ok(Found { value, hit: false, stale: false }),
             (Err(BrowseError::Catalogs(_) | BrowseError::Search(_)), Some((value, asked_at))) if shown(asked_at) => {
                 Ok(Found { value, hit: true, stale: true })

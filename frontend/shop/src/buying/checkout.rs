@@ -282,7 +282,9 @@ impl Checkout {
         let asked_at = Instant::now();
         let request_id = request_id::current().unwrap_or_else(RequestId::fresh).to_string();
         let purchase = Purchase { request_id, day: Some(self.settings.current().today()), ..purchase };
-        let outcome = self.orders.buy(&purchase).await;
+        // The time counts from the customer's request. Staff may record many counter sales with one request.
+        let began = serve::expiry::arrival().filter(|_| !purchase.buyer.is_at_counter());
+        let outcome = self.orders.buy(&purchase, began.unwrap_or(asked_at)).await;
         metrics::counter!("frontend_buys_total", "outcome" => outcome_name(&outcome)).increment(1);
         if let Err(PurchaseError::Refused(Refused::Short { lines })) = &outcome {
             // The cache may still show these books as in stock, so fetch them again.

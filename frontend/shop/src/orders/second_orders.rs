@@ -33,7 +33,8 @@ impl OrderService {
         let customer = self.reader.customer(first).await;
         let customer = customer.map(|customer| self.customers.seal_with_sender(&customer, sender.as_deref()));
         let purchase = customer.and_then(|customer| purchase(first, customer)).ok_or(OrderLookupError::Unreachable)?;
-        let second = self.orders.buy(&purchase).await.map_err(|error| Problem::from(&error))?.order;
+        let second =
+            self.orders.buy(&purchase, std::time::Instant::now()).await.map_err(|error| Problem::from(&error))?.order;
         self.queues.after_sale(&second).await;
         Ok(())
     }

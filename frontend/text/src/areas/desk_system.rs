@@ -10,7 +10,7 @@ texts! {
         is_new:
             en "new in env.cfg, not yet used by this frontend",
             de "neu in env.cfg, wird von diesem Frontend noch nicht verwendet";
-        is_removed: en "removed from env.cfg", de "aus env.cfg entfernt";
+        is_removed: en "not in env.cfg", de "nicht in env.cfg";
         join_link: en "Add it to the cart layout", de "In die Verteilung der Warenkörbe aufnehmen";
         leave_link: en "Remove or retire it", de "Entfernen oder stilllegen";
         layout_changes:

@@ -5,17 +5,11 @@ use super::{CatalogAnswer, Catalogs, CatalogsError};
 use cluster::Member;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
-use domain::{Problem, ProblemKind};
+use domain::{Problem, ProblemKind, timeouts};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use std::time::Duration;
 use wire::balance::{BalanceStates, CardQuery};
 use wire::paths;
-
-/// Timeout of a read, for which a catalog may ask its peers.
-const READ_TIMEOUT: Duration = Duration::from_secs(2);
-/// Timeout of a change, for which a catalog waits for its peers up to twice.
-const CHANGE_TIMEOUT: Duration = Duration::from_secs(7);
 
 impl Catalogs {
     pub async fn balances(&self, ids: &[BalanceId]) -> Result<BalanceStates, CatalogsError> {
@@ -32,7 +26,7 @@ impl Catalogs {
         body: &(impl Serialize + Sync),
     ) -> Result<T, CatalogsError> {
         let ask = |member: Member| async move {
-            self.replicas.caller().post(&member, path, body, READ_TIMEOUT).await.map(CatalogAnswer::Answer)
+            self.replicas.caller().post(&member, path, body, timeouts::RELAYED_REQUEST).await.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
     }
@@ -57,7 +51,8 @@ impl Catalogs {
         let mut failure = Problem::definite(503, ProblemKind::BalancesUnavailable, "a catalog is not responding");
         // Only the first catalog or its stand-in accepts, unless they share a database.
         for member in ready {
-            let answer = self.replicas.caller().post(&member, paths::CHANGE_BALANCES, request, CHANGE_TIMEOUT).await;
+            let answer =
+                self.replicas.caller().post(&member, paths::CHANGE_BALANCES, request, timeouts::RELAYED_REQUEST).await;
             match answer.map_err(|error| to_problem(&member, error)) {
                 Ok(answers) => return Ok(answers),
                 Err(problem) if problem.kind == ProblemKind::DecidedElsewhere => (),

@@ -1,8 +1,8 @@
 //! The list of books that staff see, and what they do with ticked books: archive them, bring them back, or put them on sale.
 
-use super::{CatalogAnswer, Catalogs, CatalogsError, RANGE_TIMEOUT};
+use super::{CatalogAnswer, Catalogs, CatalogsError};
 use cluster::Member;
-use domain::{ItemId, ItemState, Money, Problem, ProblemKind};
+use domain::{ItemId, ItemState, Money, Problem, ProblemKind, timeouts};
 use futures::StreamExt as _;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -14,8 +14,6 @@ use wire::paths;
 use wire::readiness::CatalogDetail;
 use wire::sale_price::{PriorPriceRequest, SaleRequest};
 
-/// Timeout of a catalog, which may have to ask others or read many books.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum time to wait until all catalogs show a change, and the pause between two looks.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(1);
 const SYNC_INTERVAL: Duration = Duration::from_millis(10);
@@ -62,7 +60,7 @@ impl Catalogs {
     async fn post_to_any<T: DeserializeOwned>(&self, path: &str, body: &(impl Serialize + Sync)) -> Result<T, Problem> {
         let mut failure = Problem::from(CatalogsError(self.fleet().summary()));
         for member in self.ready_in_turn() {
-            failure = match self.replicas.caller().post(&member, path, body, REQUEST_TIMEOUT).await {
+            failure = match self.replicas.caller().post(&member, path, body, timeouts::REQUEST).await {
                 Ok(response) => return Ok(response),
                 Err(CallError::Refused { problem, .. }) => *problem,
                 Err(error) => Problem { definite: error.definite(), ..CatalogsError(error.to_string()).into() },
@@ -87,7 +85,7 @@ impl Catalogs {
 
     /// Returns the numbers of sample books.
     pub async fn samples(&self) -> Result<SampleCounts, CatalogsError> {
-        self.get_within(paths::SAMPLES, RANGE_TIMEOUT).await
+        self.get(paths::SAMPLES).await
     }
 
     /// Returns a page of the list of books that staff see.
@@ -96,7 +94,7 @@ impl Catalogs {
     /// 422 for an invalid query; 503 if no catalog answers, or if the page needs a search index that is not ready.
     pub async fn list_books(&self, request: &BookListRequest) -> Result<BookListPage, Problem> {
         let ask = |member: Member| async move {
-            match self.replicas.caller().post(&member, paths::LIST_BOOKS, request, REQUEST_TIMEOUT).await {
+            match self.replicas.caller().post(&member, paths::LIST_BOOKS, request, timeouts::REQUEST).await {
                 Ok(page) => Ok(CatalogAnswer::Answer(Ok(page))),
                 Err(CallError::Refused { problem, .. })
                     if problem.status < 500 || problem.kind == ProblemKind::SearchNotReady =>

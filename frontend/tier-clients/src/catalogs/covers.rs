@@ -3,23 +3,19 @@
 use super::{CatalogAnswer, Catalogs, CatalogsError};
 use bytes::Bytes;
 use cluster::Member;
-use domain::{ItemId, ItemState, OperatorName, Problem};
+use domain::{ItemId, ItemState, OperatorName, Problem, timeouts};
 use journal::Hash;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value;
 use serve::CallError;
 use serve::stand_in::Target;
-use std::time::Duration;
 use wire::paths;
-
-/// Timeout of one catalog for sending or storing a picture.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Catalogs {
     /// Returns the bytes of a cover; `None` if two catalogs, or the only one that answers, do not have them.
     pub async fn cover(&self, hash: Hash) -> Result<Option<Vec<u8>>, CatalogsError> {
         let ask = |member: Member| async move {
-            match self.replicas.caller().get_bytes(&member, &paths::cover(hash), REQUEST_TIMEOUT).await {
+            match self.replicas.caller().get_bytes(&member, &paths::cover(hash), timeouts::REQUEST).await {
                 Ok(bytes) => Ok(CatalogAnswer::Answer(Some(bytes))),
                 // The catalog may know of a new cover and not have copied it yet.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => Ok(CatalogAnswer::Perhaps(None)),
@@ -36,7 +32,7 @@ impl Catalogs {
     pub async fn set_cover(&self, item: ItemId, picture: Bytes, by: &OperatorName) -> Result<ItemState, Problem> {
         let (caller, path) = (self.replicas.caller(), cover_path(item, by));
         let put = async |to: Target| {
-            caller.put_bytes::<Value>(&to.member, &path, picture.clone(), REQUEST_TIMEOUT).await.map(drop)
+            caller.put_bytes::<Value>(&to.member, &path, picture.clone(), timeouts::REQUEST).await.map(drop)
         };
         self.change_at_home(item, true, put).await
     }
@@ -48,7 +44,7 @@ impl Catalogs {
     pub async fn take_cover_away(&self, item: ItemId, by: &OperatorName) -> Result<ItemState, Problem> {
         let (caller, path) = (self.replicas.caller(), cover_path(item, by));
         self.change_at_home(item, true, async |to| {
-            caller.delete::<Value>(&to.member, &path, REQUEST_TIMEOUT).await.map(drop)
+            caller.delete::<Value>(&to.member, &path, timeouts::REQUEST).await.map(drop)
         })
         .await
     }

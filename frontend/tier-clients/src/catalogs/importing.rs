@@ -4,16 +4,12 @@
 use super::{Catalogs, CatalogsError};
 use bytes::{Bytes, BytesMut};
 use cluster::Member;
-use domain::{OperatorName, Problem, ProblemKind};
+use domain::{OperatorName, Problem, ProblemKind, timeouts};
 use serde::de::DeserializeOwned;
 use serve::CallError;
-use std::time::Duration;
 use uuid::Uuid;
 use wire::import::{BadRow, ImportOptions, PART_BYTES, Status, Tag};
 use wire::paths;
-
-/// Timeout of a catalog for storing a part of a file or reporting progress.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A file that is being uploaded to a catalog.
 pub struct Sending<'a> {
@@ -34,7 +30,7 @@ impl Catalogs {
     pub async fn begin_upload(&self, options: &ImportOptions) -> Result<Sending<'_>, Problem> {
         let mut answer = Err(Problem::from(CatalogsError("none is ready".into())));
         for to in self.ready_in_turn() {
-            match self.replicas.caller().post(&to, paths::IMPORTS, options, REQUEST_TIMEOUT).await {
+            match self.replicas.caller().post(&to, paths::IMPORTS, options, timeouts::REQUEST).await {
                 Ok(id) => return Ok(Sending { catalogs: self, to, id, sent: 0, rest: BytesMut::new() }),
                 Err(CallError::Refused { problem, .. }) if problem.status == 422 => return Err(*problem),
                 Err(error) => answer = Err(to_problem(error)),
@@ -63,12 +59,12 @@ impl Catalogs {
     pub async fn import_again(&self, catalog: &str, id: Uuid, options: &ImportOptions) -> Result<(), Problem> {
         let member = self.named(catalog)?;
         let path = paths::repeat_import(id);
-        self.replicas.caller().post(member, &path, options, REQUEST_TIMEOUT).await.map_err(to_problem)
+        self.replicas.caller().post(member, &path, options, timeouts::REQUEST).await.map_err(to_problem)
     }
 
     pub async fn undo_import(&self, catalog: &str, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
         let member = self.named(catalog)?;
-        self.replicas.caller().post(member, &paths::undo_import(id), by, REQUEST_TIMEOUT).await.map_err(to_problem)
+        self.replicas.caller().post(member, &paths::undo_import(id), by, timeouts::REQUEST).await.map_err(to_problem)
     }
 
     pub async fn import_tags(&self, catalog: &str, id: Uuid) -> Result<Vec<Tag>, Problem> {
@@ -78,14 +74,14 @@ impl Catalogs {
     /// Claims the missing covers of an import. Returns whether the caller has to start the command that fetches them.
     pub async fn begin_covers(&self, catalog: &str, id: Uuid) -> Result<bool, Problem> {
         let member = self.named(catalog)?;
-        self.replicas.caller().post(member, &paths::begin_covers(id), &(), REQUEST_TIMEOUT).await.map_err(to_problem)
+        self.replicas.caller().post(member, &paths::begin_covers(id), &(), timeouts::REQUEST).await.map_err(to_problem)
     }
 
     /// Stops an import, or the fetching of its covers.
     pub async fn cancel_import(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {
         let member = self.named(catalog)?;
         let path = paths::cancel_import(id);
-        self.replicas.caller().post(member, &path, &(), REQUEST_TIMEOUT).await.map_err(to_problem)
+        self.replicas.caller().post(member, &path, &(), timeouts::REQUEST).await.map_err(to_problem)
     }
 
     /// Returns the imports that the ready catalogs remember, each with the catalog's name, newest first.
@@ -93,7 +89,7 @@ impl Catalogs {
         let ready = self.fleet().ready();
         let calls = ready.iter().map(|member| async move {
             let all: Result<Vec<Status>, _> =
-                self.replicas.caller().get(member, &format!("{}?values=true", paths::IMPORTS), REQUEST_TIMEOUT).await;
+                self.replicas.caller().get(member, &format!("{}?values=true", paths::IMPORTS), timeouts::REQUEST).await;
             all.unwrap_or_default().into_iter().map(|status| (member.name.to_string(), status)).collect::<Vec<_>>()
         });
         let mut all: Vec<_> = futures::future::join_all(calls).await.into_iter().flatten().collect();
@@ -103,7 +99,7 @@ impl Catalogs {
 
     async fn ask_of_import<T: DeserializeOwned>(&self, catalog: &str, path: &str) -> Result<T, Problem> {
         let member = self.named(catalog)?;
-        self.replicas.caller().get(member, path, REQUEST_TIMEOUT).await.map_err(to_problem)
+        self.replicas.caller().get(member, path, timeouts::REQUEST).await.map_err(to_problem)
     }
 
     /// Returns the catalog with this name.
@@ -144,7 +140,7 @@ impl Sending<'_> {
             self.put(rest).await?;
         }
         let path = paths::begin_import(self.id);
-        begin_import(async || self.catalogs.replicas.caller().post(&self.to, &path, &(), REQUEST_TIMEOUT).await).await
+        begin_import(async || self.catalogs.replicas.caller().post(&self.to, &path, &(), timeouts::REQUEST).await).await
     }
 
     /// Cancels the upload.
@@ -159,10 +155,10 @@ impl Sending<'_> {
         let path = format!("{}?from={}", paths::import_parts(self.id), self.sent);
         let size = part.len() as u64;
         let caller = self.catalogs.replicas.caller();
-        let mut put: Result<(), CallError> = caller.put_bytes(&self.to, &path, part.clone(), REQUEST_TIMEOUT).await;
+        let mut put: Result<(), CallError> = caller.put_bytes(&self.to, &path, part.clone(), timeouts::REQUEST).await;
         if put.as_ref().is_err_and(CallError::worth_another_replica) {
             // Sending the same bytes at the same offset again is safe.
-            put = caller.put_bytes(&self.to, &path, part, REQUEST_TIMEOUT).await;
+            put = caller.put_bytes(&self.to, &path, part, timeouts::REQUEST).await;
         }
         put.map_err(to_problem)?;
         self.sent += size;

@@ -1,7 +1,7 @@
 //! Finds out which copies can't be sold now, because a catalog has crashed or is cut off.
 
-use super::{Catalogs, REQUEST_TIMEOUT};
-use domain::ItemId;
+use super::Catalogs;
+use domain::{ItemId, timeouts};
 use futures::future::join_all;
 use serve::State;
 use serve::stand_in::stand_in_for;
@@ -26,7 +26,10 @@ impl Catalogs {
     /// Returns the stock of these books as each ready catalog sees it. Two catalogs that can't reach each other see different ones.
     pub async fn reachable_stock(&self, items: &[ItemId]) -> Vec<BTreeMap<ItemId, ReachableStock>> {
         let ready = self.fleet().ready();
-        let ask = |member| self.replicas.caller().post(member, paths::READ_REACHABLE, items, REQUEST_TIMEOUT);
+        let ask = |member| {
+            let call = self.replicas.caller().post(member, paths::READ_REACHABLE, items, timeouts::REQUEST);
+            self.fleet().while_needed(member, &ready, call)
+        };
         join_all(ready.iter().map(ask)).await.into_iter().flatten().collect()
     }
 }

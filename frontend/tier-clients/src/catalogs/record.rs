@@ -4,20 +4,16 @@ use super::{CatalogAnswer, Catalogs, CatalogsError};
 use cluster::Member;
 use domain::change::Change;
 use domain::note::Note;
-use domain::{Cause, ItemId, Problem};
+use domain::{Cause, ItemId, Problem, timeouts};
 use serve::CallError;
-use std::time::Duration;
 use wire::change::{ChangeQuery, NoteRequest};
 use wire::paths;
-
-/// Timeout of one catalog for a part of the record.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Catalogs {
     /// Returns the changes that a query asks for, newest first. A catalog knows the entries that it has read of the other journals.
     pub async fn changes(&self, query: &ChangeQuery) -> Result<Vec<Change>, CatalogsError> {
         let ask = |member: Member| async move {
-            let result = self.replicas.caller().post(&member, paths::READ_CHANGES, query, REQUEST_TIMEOUT).await;
+            let result = self.replicas.caller().post(&member, paths::READ_CHANGES, query, timeouts::REQUEST).await;
             result.map(CatalogAnswer::Answer)
         };
         if query.containing.is_none() {
@@ -45,7 +41,7 @@ impl Catalogs {
                 break;
             }
             let noted: Result<(), _> =
-                self.replicas.caller().post(member, paths::NOTE_CHANGE, request, REQUEST_TIMEOUT).await;
+                self.replicas.caller().post(member, paths::NOTE_CHANGE, request, timeouts::REQUEST).await;
             answer = match noted {
                 Ok(()) => return Ok(()),
                 Err(CallError::Refused { problem, .. }) => Err(*problem),

@@ -7,7 +7,9 @@ mod many;
 
 use super::Catalogs;
 use cluster::Member;
-use domain::{Cause, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind, shortfall};
+use domain::{
+    Cause, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind, shortfall, timeouts,
+};
 use placement::home;
 use serde::Serialize;
 use serde_json::Value;
@@ -20,8 +22,6 @@ use wire::count::{BookCount, CountOutcome, CountRequest, ShelfStock};
 use wire::item::{AddedFields, BookAddition, ItemUpdate, StockAdjustment};
 use wire::paths;
 
-/// Timeout of a catalog, which may have to ask others.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 /// Timeout for a new book, which waits for a running import and for all catalogs.
 const ENTRY_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -49,7 +49,8 @@ impl Catalogs {
         let references: Vec<String> = keys.iter().map(key_reference).collect();
         let mut failure = super::CatalogsError(self.fleet().summary()).into();
         for member in self.ready_in_turn() {
-            let request = self.replicas.caller().post(&member, paths::READ_REFERENCES, &references, REQUEST_TIMEOUT);
+            let request =
+                self.replicas.caller().post(&member, paths::READ_REFERENCES, &references, timeouts::RELAYED_REQUEST);
             match request.await.map(|used: Vec<String>| !used.is_empty()) {
                 Ok(is_used) => return Ok(is_used),
                 Err(error) => failure = to_problem(&member, error),
@@ -74,7 +75,7 @@ impl Catalogs {
         let adjust = StockAdjustment { item, delta: units, reference, by: by.clone() };
         let caller = self.replicas.caller();
         self.change_at_home(item, key.is_none(), async |to| {
-            caller.post(&to.member, &to.path(paths::ADJUST_STOCK), &adjust, REQUEST_TIMEOUT).await
+            caller.post(&to.member, &to.path(paths::ADJUST_STOCK), &adjust, timeouts::RELAYED_REQUEST).await
         })
         .await
     }
@@ -87,8 +88,9 @@ impl Catalogs {
         let path = paths::item(item);
         let change = ItemUpdate { cost: Some(price), by: by.clone(), ..ItemUpdate::default() };
         let caller = self.replicas.caller();
-        let put =
-            async |to: Target| caller.put::<_, Value>(&to.member, &path, &change, REQUEST_TIMEOUT).await.map(|_| ());
+        let put = async |to: Target| {
+            caller.put::<_, Value>(&to.member, &path, &change, timeouts::RELAYED_REQUEST).await.map(|_| ())
+        };
         self.change_at_home(item, true, put).await
     }
 
@@ -97,8 +99,9 @@ impl Catalogs {
     /// # Errors
     /// The catalog's refusal, or 503.
     pub async fn edit_book(&self, edit: &BookEdit) -> Result<ItemState, Problem> {
-        let send =
-            async |to: Target| self.replicas.caller().post(&to.member, paths::EDIT_BOOK, edit, REQUEST_TIMEOUT).await;
+        let send = async |to: Target| {
+            self.replicas.caller().post(&to.member, paths::EDIT_BOOK, edit, timeouts::RELAYED_REQUEST).await
+        };
         self.change_at_home(edit.item, true, send).await
     }
 
@@ -131,8 +134,9 @@ impl Catalogs {
     ) -> Result<(CountOutcome, ItemState), Problem> {
         let request = CountRequest { key, books: BTreeMap::from([(item, count)]), force, cause };
         let caller = self.replicas.caller();
-        let send =
-            async |to: Target| caller.post(&to.member, &to.path(paths::COUNT_SHELF), &request, REQUEST_TIMEOUT).await;
+        let send = async |to: Target| {
+            caller.post(&to.member, &to.path(paths::COUNT_SHELF), &request, timeouts::RELAYED_REQUEST).await
+        };
         let (member, mut outcomes): (_, BTreeMap<ItemId, CountOutcome>) = self.ask_home(item, force, send).await?;
         let outcome = outcomes.remove(&item).ok_or_else(|| shortfall::no_such_item(item))?;
         Ok((outcome, self.read_from(&member, item).await?))
@@ -142,7 +146,8 @@ impl Catalogs {
     pub async fn shelf_stock(&self, item: ItemId) -> Option<ShelfStock> {
         let caller = self.replicas.caller();
         let member = self.ranked(item).into_iter().find(|member| !self.fleet().is_down(&member.name))?;
-        let read = async |to: Target| caller.post(&to.member, paths::READ_SHELVES, &[item], REQUEST_TIMEOUT).await;
+        let read =
+            async |to: Target| caller.post(&to.member, paths::READ_SHELVES, &[item], timeouts::RELAYED_REQUEST).await;
         let (_, mut shelves): (_, BTreeMap<ItemId, ShelfStock>) = self.router().call(&member, read).await.ok()?;
         shelves.remove(&item)
     }
@@ -190,7 +195,10 @@ impl Catalogs {
         let books = [BookAddition { id: *id, fields: AddedFields { title, topic, cost: *price }, units: *units }];
         let caller = self.replicas.caller();
         self.change_at_home(*id, false, async |to| {
-            caller.post::<_, Value>(&to.member, &to.path(paths::IMPORT_BOOKS), &books, REQUEST_TIMEOUT).await.map(drop)
+            caller
+                .post::<_, Value>(&to.member, &to.path(paths::IMPORT_BOOKS), &books, timeouts::RELAYED_REQUEST)
+                .await
+                .map(drop)
         })
         .await
     }
@@ -198,7 +206,8 @@ impl Catalogs {
     /// Returns the book from the catalog that has just changed it, because others may not know the change yet.
     async fn read_from(&self, member: &Member, item: ItemId) -> Result<ItemState, Problem> {
         let caller = self.replicas.caller();
-        let read = async |to: Target| caller.post(&to.member, paths::READ_ITEMS, &[item], REQUEST_TIMEOUT).await;
+        let read =
+            async |to: Target| caller.post(&to.member, paths::READ_ITEMS, &[item], timeouts::RELAYED_REQUEST).await;
         let read: Result<(_, Vec<Option<ItemState>>), _> = self.router().call(member, read).await;
         let unseen = |reason: String| {
             let message = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";

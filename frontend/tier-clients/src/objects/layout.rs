@@ -1,7 +1,7 @@
 //! Reads and changes the layout of the cart tier, like `cart layout`.
 
 use super::Objects;
-use domain::{Problem, ProblemKind};
+use domain::{Problem, ProblemKind, timeouts};
 use futures::future::join_all;
 use placement::{Moves, movement};
 use serve::CallError;
@@ -10,8 +10,6 @@ use wire::cart::{COPIES, Layout, LayoutChangeError, LayoutDiff, LayoutReport, La
 
 /// Timeout of a replica for reporting its layouts.
 const READ_TIMEOUT: Duration = Duration::from_secs(1);
-/// Timeout of a replica for storing a new layout.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 fn placement_of(layout: &Layout) -> Result<placement::Placement, Problem> {
     layout.placement().map_err(|error| Problem::invalid("layout", LayoutChangeError::from(error).to_string()))
@@ -61,7 +59,7 @@ impl Objects {
         let (now, at) = self.latest().await?;
         let request = now.differing(difference).map_err(|error| Problem::invalid("layout", error.to_string()))?;
         let stands: Result<LayoutReport, _> =
-            self.replicas.caller().put(&at, "/layout", &request, REQUEST_TIMEOUT).await;
+            self.replicas.caller().put(&at, "/layout", &request, timeouts::REQUEST).await;
         match stands {
             Ok(stands) => Ok(stands.layouts),
             Err(CallError::Refused { problem, .. }) => Err(*problem),

@@ -6,7 +6,7 @@
 use crate::failure_log::log_failed_call;
 use cluster::{Member, ReplicaName};
 use crdt::Object;
-use domain::{Problem, ProblemKind};
+use domain::{Problem, ProblemKind, timeouts};
 use futures::future::join_all;
 use quorum::Copies;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
@@ -15,8 +15,6 @@ use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 use wire::cart::{Epoch, Key, KeyPage, Layout, Layouts, Merge, Merged, Places, ReadReply, ReadRequest};
 use wire::paths;
-
-const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
 
 pub struct Replicas {
     /// Whether all replicas share their data.
@@ -114,7 +112,7 @@ fn names(names: &[String]) -> Vec<ReplicaName> {
 impl Connected {
     fn to(caller: &Caller, members: Vec<Member>) -> Self {
         // One call at a time makes batches larger. A call costs more than the objects in it.
-        let limits = BatchLimits { deadline: REQUEST_TIMEOUT, in_flight: 1, ..BatchLimits::default() };
+        let limits = BatchLimits { in_flight: 1, ..BatchLimits::default() };
         let queues = |to: &Member| Queues {
             reads: BatchQueue::new(caller.clone(), to.clone(), paths::READ_OBJECTS, limits),
             merges: BatchQueue::new(caller.clone(), to.clone(), paths::MERGE_OBJECTS, limits),
@@ -130,7 +128,7 @@ impl Replicas {
     /// # Panics
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>, are_shared: bool) -> Self {
-        let assumed = Layout::first(members.iter().map(|member| (member.name.to_string(), member.ip.to_string())));
+        let assumed = Layout::first(members.iter().map(|member| (member.name.to_string(), member.host.to_string())));
         let cached = CachedLayouts::from_layouts(Layouts::first(assumed, BTreeSet::new()).assumed());
         let connected = RwLock::new(Arc::new(Connected::to(caller, members)));
         Self { are_shared, connected, cached: RwLock::new(Arc::new(cached)) }
@@ -151,9 +149,12 @@ impl Replicas {
         self.connected().fleet.clone()
     }
 
-    /// Whether this replica does not respond.
-    pub(super) fn is_down(&self, name: &ReplicaName) -> bool {
-        self.connected().fleet.is_down(name)
+    /// Whether a request should stop waiting for this replica: it is absent, or it is the only one that is slow.
+    pub(super) fn can_do_without(&self, name: &ReplicaName) -> bool {
+        let fleet = self.fleet();
+        let mut others = fleet.members().iter().filter(|other| other.name != *name);
+        let is_spare = fleet.members().len() > 2 && others.all(|other| fleet.is_ready(&other.name));
+        fleet.is_absent(name) || fleet.is_down(name) && is_spare
     }
 
     pub(super) fn is_starting(&self) -> bool {
@@ -277,7 +278,9 @@ impl Replicas {
     pub(super) async fn listed(&self, path: &str) -> Option<Vec<Vec<Key>>> {
         let Connected { caller, fleet, .. } = &*self.connected();
         let calls = fleet.members().iter().map(async |member| {
-            let answer = caller.get::<KeyPage>(member, path, REQUEST_TIMEOUT).await;
+            let call = caller.get::<KeyPage>(member, path, timeouts::REQUEST);
+            let give_up = fleet.until_dispensable(&member.name, None, || self.can_do_without(&member.name));
+            let answer = serve::fleet::abandon_when(member, give_up, call).await;
             answer
                 .inspect_err(|error| {
                     log_failed_call(fleet, &member.name, error, "a cart replica did not list its keys");

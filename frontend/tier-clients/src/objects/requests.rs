@@ -38,7 +38,7 @@ impl<'a> Patience<'a> {
         Self { replicas, has_answer: AtomicBool::new(false) }
     }
 
-    /// Waits for a call. Once another replica has answered, it gives up if this one is down at two checks in a row.
+    /// Waits for a call. Once another replica has answered, it gives up if this one can be done without at two checks in a row.
     async fn wait_for<T>(
         &self,
         replica: &ReplicaName,
@@ -48,7 +48,7 @@ impl<'a> Patience<'a> {
             let mut checks = 0;
             while checks < 2 {
                 tokio::time::sleep(CHECK_INTERVAL).await;
-                let is_dispensable = self.has_answer.load(Ordering::Relaxed) && self.replicas.is_down(replica);
+                let is_dispensable = self.has_answer.load(Ordering::Relaxed) && self.replicas.can_do_without(replica);
                 checks = if is_dispensable { checks + 1 } else { 0 };
             }
         };

@@ -3,13 +3,10 @@
 use super::{OrderLookupError, Orders};
 use cluster::Member;
 use domain::customer::{CustomerId, SealedCustomer};
+use domain::timeouts;
 use futures::future::join_all;
 use serve::CallError;
-use std::time::Duration;
 use wire::paths;
-
-/// Timeout for storing or reading the data of one customer.
-const TIMEOUT: Duration = Duration::from_secs(1);
 
 impl Orders {
     /// Stores the data at all order replicas that answer.
@@ -18,7 +15,7 @@ impl Orders {
     /// [`OrderLookupError::Unreachable`] if none stored them.
     pub async fn keep_customer(&self, customer: &SealedCustomer) -> Result<(), OrderLookupError> {
         let store = |member| self.store_customer(member, customer);
-        let members = self.fleet().members().iter().filter(|member| !self.fleet().is_down(&member.name));
+        let members = self.fleet().members().iter().filter(|member| !self.fleet().is_gone(&member.name));
         // One success is enough: the others fetch the data later.
         let stored = join_all(members.map(store).collect::<Vec<_>>()).await;
         if stored.contains(&true) { Ok(()) } else { Err(OrderLookupError::Unreachable) }
@@ -27,7 +24,11 @@ impl Orders {
     async fn store_customer(&self, member: &Member, customer: &SealedCustomer) -> bool {
         let stored: Result<Vec<()>, _> = self
             .fleet()
-            .while_up(member, self.replicas.caller().post(member, paths::CUSTOMERS, &[customer], TIMEOUT))
+            .while_needed(
+                member,
+                self.fleet().members(),
+                self.replicas.caller().post(member, paths::CUSTOMERS, &[customer], timeouts::REQUEST),
+            )
             .await;
         if let Err(error) = &stored {
             tracing::warn!(peer = %member.name, %error, "an order replica did not store a customer's data");
@@ -44,8 +45,10 @@ impl Orders {
         let ready = self.ranked();
         // The only copy may be on a replica that has returned since the last probe.
         let others = self.others(&ready);
-        for member in ready.iter().chain(&others) {
-            match self.fleet().while_up(member, self.replicas.caller().get_bytes(member, &path, TIMEOUT)).await {
+        let members = [ready, others].concat();
+        for (place, member) in members.iter().enumerate() {
+            let call = self.replicas.caller().get_bytes(member, &path, timeouts::REQUEST);
+            match self.fleet().while_needed(member, &members[place + 1..], call).await {
                 Ok(sealed) => return Ok(Some(sealed)),
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => without += 1,
                 Err(error) => tracing::debug!(peer = %member.name, %error, "a customer's data can't be read"),

@@ -3,9 +3,10 @@
 //! Counts can't be merged, so the first replica answers alone. At the same time the others report their journals. If they have
 //! entries that the answer lacks, the query is repeated and waits for them. If that fails too, or one is silent, the result is stale.
 
-use super::{OrderLookupError, Orders, PATIENT_TIMEOUT, QUICK_TIMEOUT, READ_TIMEOUT};
+use super::{OrderLookupError, Orders, READY_TIMEOUT};
 use cluster::Member;
 use domain::customer::{Country, SealedCustomer};
+use domain::timeouts;
 use domain::{ItemId, Problem};
 use futures::future::{join, join_all};
 use journal::Heads;
@@ -19,7 +20,6 @@ use order_rules::waiting::Demand;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
-use std::time::Duration;
 use wire::paths;
 
 /// The result of a query.
@@ -77,10 +77,10 @@ impl Orders {
         terms: impl Fn(&SealedCustomer) -> CustomerTerms,
     ) -> Option<bool> {
         let (customers, has_more): (Vec<SealedCustomer>, bool) =
-            self.ask(member, paths::UNINDEXED_CUSTOMERS, &(), QUICK_TIMEOUT).await?;
+            self.ask(member, &[], paths::UNINDEXED_CUSTOMERS, &()).await?;
         if !customers.is_empty() {
             let terms: Vec<CustomerTerms> = customers.iter().map(terms).collect();
-            let () = self.ask(member, paths::INDEX_CUSTOMERS, &terms, PATIENT_TIMEOUT).await?;
+            let () = self.ask(member, &[], paths::INDEX_CUSTOMERS, &terms).await?;
         }
         Some(has_more)
     }
@@ -92,7 +92,7 @@ impl Orders {
 
     async fn read<Q: Serialize, T: DeserializeOwned>(&self, path: &str, query: &Q) -> Result<Reading<T>, Problem> {
         let mut ready = self.ranked();
-        if ready.is_empty() && self.fleet().until_any_ready(READ_TIMEOUT).await {
+        if ready.is_empty() && self.fleet().until_any_ready(READY_TIMEOUT).await {
             ready = self.ranked();
         }
         // Replicas that count as down are asked if no other answers: their state may be outdated.
@@ -121,9 +121,9 @@ impl Orders {
         let mut request = Request { query, wait_for: Heads::new() };
         let mut reports = Vec::new();
         for peer in peers {
-            reports.push(self.ask::<_, Heads>(peer, paths::ORDER_HEADS, &(), QUICK_TIMEOUT));
+            reports.push(self.ask::<_, Heads>(peer, self.fleet().members(), paths::ORDER_HEADS, &()));
         }
-        let first = self.ask::<_, Response<T>>(member, path, &request, PATIENT_TIMEOUT);
+        let first = self.ask::<_, Response<T>>(member, peers, path, &request);
         let (response, reports) = join(first, join_all(reports)).await;
         let mut response = response?;
         let answered = 1 + reports.iter().flatten().count();
@@ -133,7 +133,7 @@ impl Orders {
             }
         }
         if is_behind(&response, &request.wait_for)
-            && let Some(later) = self.ask(member, path, &request, PATIENT_TIMEOUT).await
+            && let Some(later) = self.ask(member, self.fleet().members(), path, &request).await
         {
             response = later;
         }
@@ -146,12 +146,12 @@ impl Orders {
     async fn ask<Q: Serialize, T: DeserializeOwned>(
         &self,
         member: &Member,
+        alternatives: &[Member],
         path: &str,
         body: &Q,
-        timeout: Duration,
     ) -> Option<T> {
-        let call = self.replicas.caller().post(member, path, body, timeout);
-        match self.fleet().while_up(member, call).await {
+        let call = self.replicas.caller().post(member, path, body, timeouts::REQUEST);
+        match self.fleet().while_needed(member, alternatives, call).await {
             Ok(answer) => Some(answer),
             Err(error) => {
                 tracing::debug!(peer = %member.name, %error, path, "an order replica did not answer a query");

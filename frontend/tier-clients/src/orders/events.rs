@@ -3,10 +3,11 @@
 //! All frontends ask the replicas in the same sequence. So one replica issues the documents as long as it answers, and
 //! void invoices stay rare.
 
-use super::{OrderLookupError, Orders, PATIENT_TIMEOUT};
+use super::{OrderLookupError, Orders};
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::{Order, Receipt};
+use domain::timeouts::RELAYED_REQUEST;
 use domain::waiting::WaitingAction;
 use domain::{Fulfilment, OperatorName, OrderNumber, Problem, ProblemKind};
 use order_rules::events::EventRequest;
@@ -39,7 +40,7 @@ impl Orders {
         by: &OperatorName,
     ) -> Result<Receipt, Problem> {
         let step = StepRequest { to, by: by.clone(), lines: Vec::new() };
-        self.at_first(&paths::order_step(number), &step, PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_step(number), &step, RELAYED_REQUEST).await
     }
 
     /// Reduces at least one line of an order that is not packed.
@@ -50,12 +51,12 @@ impl Orders {
         by: OperatorName,
     ) -> Result<Receipt, Problem> {
         let step = StepRequest { to: Fulfilment::Cancelled, by, lines: lines.to_vec() };
-        self.at_first(&paths::order_step(number), &step, PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_step(number), &step, RELAYED_REQUEST).await
     }
 
     /// Cancels an order if its payment in advance is overdue, and returns it.
     pub async fn lapse_order(&self, number: OrderNumber) -> Result<Order, Problem> {
-        self.at_first(&paths::order_lapse(number), &(), PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_lapse(number), &(), RELAYED_REQUEST).await
     }
 
     /// Fills or releases a waiting order. The returned order shows how far that got.
@@ -65,12 +66,12 @@ impl Orders {
         action: WaitingAction,
         by: &OperatorName,
     ) -> Result<Order, Problem> {
-        self.at_first(&paths::order_waiting(number), &(action, by), PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_waiting(number), &(action, by), RELAYED_REQUEST).await
     }
 
     /// Adds an event to an order.
     pub async fn record_event(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
-        self.at_first(&paths::order_event(number), &request, PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_event(number), &request, RELAYED_REQUEST).await
     }
 
     /// Adds an event to an order, together with others of the next moment. For events that no visitor waits for.
@@ -92,7 +93,7 @@ impl Orders {
 
     /// Returns whether the shop has any orders, and any documents.
     pub async fn trade_so_far(&self) -> Result<TradeSoFar, Problem> {
-        self.at_first(paths::TRADE_SO_FAR, &(), PATIENT_TIMEOUT).await
+        self.at_first(paths::TRADE_SO_FAR, &(), RELAYED_REQUEST).await
     }
 
     async fn at_first<T: DeserializeOwned>(

@@ -3,21 +3,20 @@
 //! Each replica may lack recent orders that another one has. So all are asked at once, and their pages are merged. The newest
 //! orders overall are among the newest orders of the replicas that have them.
 
-use super::{OrderLookupError, Orders, READ_TIMEOUT};
+use super::{OrderLookupError, Orders, READY_TIMEOUT};
 use crate::failure_log::log_failed_call;
 use cluster::Member;
 use domain::OrderId;
 use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
+use domain::timeouts;
 use futures::future::join_all;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
-use std::time::Duration;
 use wire::paths;
 
-/// Orders that are requested by id at once, and the timeout for so many.
+/// Orders that are requested by id at once.
 const IDS_PER_REQUEST: usize = 250;
-const IDS_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A part of a list of orders, newest first.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,14 +55,14 @@ impl Orders {
     pub async fn by_ids(&self, ids: &[OrderId]) -> Result<BTreeMap<OrderId, Order>, OrderLookupError> {
         let mut orders = BTreeMap::new();
         for ids in ids.chunks(IDS_PER_REQUEST) {
-            let (pages, _) = self.ask_all(paths::ORDERS_BY_ID, &ids, IDS_TIMEOUT).await?;
+            let (pages, _) = self.ask_all(paths::ORDERS_BY_ID, &ids).await?;
             orders.extend(merged(pages, ids.len()).0.into_iter().map(|receipt| (receipt.order.id, receipt.order)));
         }
         Ok(orders)
     }
 
     async fn part<Q: Serialize>(&self, path: &str, one_more: &Q, limit: usize) -> Result<OrdersPart, OrderLookupError> {
-        let (pages, stale) = self.ask_all(path, one_more, READ_TIMEOUT).await?;
+        let (pages, stale) = self.ask_all(path, one_more).await?;
         let (receipts, next) = merged(pages, limit);
         Ok(OrdersPart { receipts, next, stale })
     }
@@ -73,16 +72,15 @@ impl Orders {
         &self,
         path: &str,
         query: &Q,
-        timeout: Duration,
     ) -> Result<(Vec<T>, bool), OrderLookupError> {
         let mut ready = self.fleet().ready();
-        if ready.is_empty() && self.fleet().until_any_ready(READ_TIMEOUT).await {
+        if ready.is_empty() && self.fleet().until_any_ready(READY_TIMEOUT).await {
             ready = self.fleet().ready();
         }
-        let mut pages = self.pages(&ready, path, query, timeout).await;
+        let mut pages = self.pages(&ready, path, query).await;
         if pages.len() < ready.len() {
             // The states of the other replicas may be outdated too.
-            pages.extend(self.pages(&self.others(&ready), path, query, timeout).await);
+            pages.extend(self.pages(&self.others(&ready), path, query).await);
         }
         if pages.is_empty() {
             return Err(OrderLookupError::Unreachable);
@@ -92,26 +90,15 @@ impl Orders {
     }
 
     /// Returns the page of each of these replicas that answers.
-    async fn pages<Q: Serialize, T: DeserializeOwned>(
-        &self,
-        members: &[Member],
-        path: &str,
-        query: &Q,
-        timeout: Duration,
-    ) -> Vec<T> {
-        let pages = join_all(members.iter().map(|member| self.page(member, path, query, timeout))).await;
+    async fn pages<Q: Serialize, T: DeserializeOwned>(&self, members: &[Member], path: &str, query: &Q) -> Vec<T> {
+        let pages = join_all(members.iter().map(|member| self.page(member, path, query))).await;
         pages.into_iter().flatten().collect()
     }
 
     /// Returns the page of one replica; `None` if it does not answer.
-    async fn page<Q: Serialize, T: DeserializeOwned>(
-        &self,
-        member: &Member,
-        path: &str,
-        query: &Q,
-        timeout: Duration,
-    ) -> Option<T> {
-        match self.replicas.caller().post(member, path, query, timeout).await {
+    async fn page<Q: Serialize, T: DeserializeOwned>(&self, member: &Member, path: &str, query: &Q) -> Option<T> {
+        let call = self.replicas.caller().post(member, path, query, timeouts::REQUEST);
+        match self.fleet().while_needed(member, self.fleet().members(), call).await {
             Ok(page) => {
                 self.replicas.answered(&member.name);
                 Some(page)

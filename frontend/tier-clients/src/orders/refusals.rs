@@ -67,7 +67,7 @@ mod tests {
         ["orderA", "orderB"]
             .map(|name| {
                 let name: ReplicaName = name.parse().expect("a name");
-                Member { tier: name.tier(), letter: name.letter(), name, ip: Ipv4Addr::LOCALHOST.into(), port: 1 }
+                Member { tier: name.tier(), letter: name.letter(), name, host: Ipv4Addr::LOCALHOST.into(), port: 1 }
             })
             .into()
     }

@@ -6,14 +6,17 @@
 //!
 //! Each call is about many tasks, so that the outbox keeps up with a burst of orders.
 
-use super::{Orders, QUICK_TIMEOUT};
+use super::Orders;
 use cluster::Member;
 use domain::OrderId;
 use domain::order::Order;
+use domain::timeouts;
 use futures::future::join_all;
 use order_rules::ledger::join;
 use order_rules::tasks::leases::{Claim, LeaseRequest, TaskOrder};
 use order_rules::tasks::{Task, is_open, last_activity_ms};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use serve::clock;
 use std::collections::BTreeMap;
 use wire::paths;
@@ -59,19 +62,25 @@ impl Orders {
 
     /// Returns whether a replica grants each request; nothing if it does not answer.
     async fn grants(&self, member: &Member, requests: &[LeaseRequest]) -> Vec<bool> {
-        self.replicas
-            .caller()
-            .post(member, paths::CHANGE_MAIL_LEASES, requests, QUICK_TIMEOUT)
-            .await
-            .unwrap_or_default()
+        self.ask_or_skip(member, paths::CHANGE_MAIL_LEASES, requests).await
+    }
+
+    /// Returns a replica's list; an empty one if it does not answer.
+    async fn ask_or_skip<T: DeserializeOwned>(
+        &self,
+        member: &Member,
+        path: &str,
+        body: &(impl Serialize + ?Sized),
+    ) -> Vec<T> {
+        let call = self.replicas.caller().post(member, path, body, timeouts::REQUEST);
+        self.fleet().while_needed(member, self.fleet().members(), call).await.unwrap_or_default()
     }
 
     /// Returns the tasks of older orders first. Replicas that do not answer are left out.
     async fn lease(&self, path: &str) -> Vec<(Order, Task)> {
         let mut leased = BTreeMap::new();
         for (rank, member) in self.ranked().iter().enumerate() {
-            let due: Vec<(Order, Task)> =
-                self.replicas.caller().post(member, path, &(), QUICK_TIMEOUT).await.unwrap_or_default();
+            let due: Vec<(Order, Task)> = self.ask_or_skip(member, path, &()).await;
             let taken = due
                 .into_iter()
                 .filter(|(order, _)| rank == 0 || clock::now_ms().abs_diff(last_activity_ms(order)) > HEAD_START_MS);
@@ -91,8 +100,7 @@ impl Orders {
             return merged;
         }
         for member in self.ranked() {
-            let states: Vec<TaskOrder> =
-                self.replicas.caller().post(&member, paths::TASK_ORDERS, &ids, QUICK_TIMEOUT).await.unwrap_or_default();
+            let states: Vec<TaskOrder> = self.ask_or_skip(&member, paths::TASK_ORDERS, &ids).await;
             for mut state in states {
                 if let Some(other) = merged.remove(&state.order.id) {
                     state = TaskOrder {

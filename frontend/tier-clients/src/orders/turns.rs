@@ -67,7 +67,13 @@ mod tests {
         let order = OrderId(uuid::Uuid::from_u128(1));
         let ready = ["orderA", "orderB"].map(|name| {
             let name: cluster::ReplicaName = name.parse().expect("a name");
-            Member { tier: name.tier(), letter: name.letter(), name, ip: [127, 0, 0, 1].into(), port: 1 }
+            Member {
+                tier: name.tier(),
+                letter: name.letter(),
+                name,
+                host: std::net::Ipv4Addr::LOCALHOST.into(),
+                port: 1,
+            }
         });
         let begin = || turns.begin(order, &ready, |_| false);
         let first = begin();

@@ -4,13 +4,17 @@
 //! They share the file system, so each needs a data directory of its own.
 #![cfg(target_os = "linux")]
 
+mod distance;
+
+pub use distance::Distance;
+
 use rustix::process::{Pid, Signal, kill_process};
 use std::fs::{self, File, Permissions};
 use std::io::Read as _;
 use std::net::{Ipv4Addr, TcpStream};
 use std::os::fd::AsFd as _;
 use std::os::unix::fs::PermissionsExt as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
@@ -78,6 +82,36 @@ impl Machines {
 
     pub fn address(&self, number: u8) -> Ipv4Addr {
         Ipv4Addr::new(10, 77, 0, number)
+    }
+
+    /// Sets the `/etc/hosts` of all machines: each name leads to a machine. Only programs that start after the first call read it.
+    ///
+    /// # Panics
+    /// If the files can't be written.
+    pub fn set_names(&self, names: &[(&str, Ipv4Addr)]) {
+        let lines = names.iter().map(|(name, address)| format!("{address} {name}\n"));
+        let hosts: String = lines.chain(["127.0.0.1 localhost\n".into()]).collect();
+        for directory in (1..=self.count).map(|number| self.settings(number)) {
+            fs::create_dir_all(&directory).expect("root may");
+            fs::write(directory.join("hosts"), &hosts).expect("written");
+            // No name server is asked.
+            fs::write(directory.join("nsswitch.conf"), "passwd: files\ngroup: files\nhosts: files\n").expect("written");
+        }
+    }
+
+    /// The directory whose files `ip netns exec` puts over those in `/etc`.
+    fn settings(&self, number: u8) -> PathBuf {
+        Path::new("/etc/netns").join(self.machine(number))
+    }
+
+    /// Replaces a machine's address. Connections to the old one get no answer.
+    ///
+    /// # Panics
+    /// If it can't be changed.
+    pub fn change_address(&self, number: u8, address: Ipv4Addr) {
+        let (machine, address) = (self.machine(number), format!("{address}/24"));
+        assert!(ip(&["-n", &machine, "-4", "address", "flush", "dev", "eth0"]), "the machine exists");
+        assert!(ip(&["-n", &machine, "address", "add", &address, "dev", "eth0"]), "{address} is an address");
     }
 
     /// Returns the command that runs `program` on a machine.
@@ -278,6 +312,8 @@ impl Drop for Machines {
         }
         for number in 1..=self.count {
             ip(&["netns", "delete", &self.machine(number)]);
+            // Most machines have none.
+            drop(fs::remove_dir_all(self.settings(number)));
         }
         ip(&["netns", "delete", &self.switch()]);
     }

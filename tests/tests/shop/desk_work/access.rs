@@ -27,11 +27,7 @@ async fn is_sample_shop(shop: &Cluster) -> bool {
 async fn accepts(browser: &Customer, link: &str, name: &str, repeat: &str) -> Answer {
     let (path, code) = link.split_once("?code=").expect("a link with a code");
     let form = [("code", code), ("name", name), ("password", PASSWORD), ("repeat", repeat)];
-    wait_until(TASK_TIMEOUT, "the shop answers", async || {
-        let answer = browser.posts(path, &form).await;
-        if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
-    })
-    .await
+    browser.posts(path, &form).await
 }
 
 #[tokio::test]

@@ -1,7 +1,6 @@
 //! The machines of the shop, as text: which replicas share one, and what stops if it fails.
 
-use cluster::{Member, Tier, machines};
-use std::net::IpAddr;
+use cluster::{Host, Member, Tier, machines};
 use text::Texts;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +16,7 @@ pub struct MachineText {
 }
 
 /// Returns the machines of a shop; none if it has only one. `name` gets the number of a machine, from 1, and its address.
-pub fn describe(texts: Texts, members: &[Member], name: impl Fn(usize, IpAddr) -> String) -> Vec<MachineText> {
+pub fn describe(texts: Texts, members: &[Member], name: impl Fn(usize, &Host) -> String) -> Vec<MachineText> {
     let machines = machines(members);
     // One machine may have several addresses, such as 127.0.0.1 and 0.0.0.0.
     if machines.len() < 2 || members.iter().all(Member::is_here) {
@@ -31,7 +30,7 @@ pub fn describe(texts: Texts, members: &[Member], name: impl Fn(usize, IpAddr) -
         };
         let replicas: Vec<&str> = machine.members.iter().map(|member| member.name.as_str()).collect();
         let style = if machine.stops.is_empty() { "up" } else { "waiting" };
-        MachineText { name: name(index + 1, machine.ip), replicas: replicas.join(", "), risk, style }
+        MachineText { name: name(index + 1, machine.host), replicas: replicas.join(", "), risk, style }
     };
     machines.iter().enumerate().map(text).collect()
 }
@@ -46,7 +45,13 @@ mod tests {
     fn a_machine_with_all_order_replicas_is_a_risk() {
         let member = |(name, last): (&str, u8)| {
             let name: cluster::ReplicaName = name.parse().expect("a name");
-            Member { tier: name.tier(), letter: name.letter(), name, ip: [192, 0, 2, last].into(), port: 1 }
+            Member {
+                tier: name.tier(),
+                letter: name.letter(),
+                name,
+                host: std::net::Ipv4Addr::new(192, 0, 2, last).into(),
+                port: 1,
+            }
         };
         let members = [("catalogA", 1), ("catalogB", 2), ("orderA", 1), ("orderB", 1)].map(member);
         let shown = describe(ENGLISH, &members, |number, _| format!("Machine {number}"));

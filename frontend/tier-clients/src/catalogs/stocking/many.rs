@@ -1,8 +1,8 @@
 //! Reads and counts the shelves of many books, with one request for each home.
 
-use super::{Catalogs, REQUEST_TIMEOUT, to_problem};
+use super::{Catalogs, to_problem};
 use cluster::Member;
-use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName, Problem};
+use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName, Problem, timeouts};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serve::stand_in::Target;
@@ -51,7 +51,7 @@ impl Catalogs {
                 members.sort_by_key(|member| self.fleet().is_down(&member.name));
                 let mut part = Ok(BTreeMap::<ItemId, T>::new());
                 for member in &members {
-                    let response = caller.post(member, path, &query(items), REQUEST_TIMEOUT).await;
+                    let response = caller.post(member, path, &query(items), timeouts::RELAYED_REQUEST).await;
                     part = response.map_err(|error| to_problem(member, error));
                     if part.is_ok() {
                         break;
