@@ -2,8 +2,8 @@
 //! authenticate.
 //!
 //! Each process reads the file only at its start, so this crate needs no clock and no runtime. It uses the network only to
-//! look up names, and to check whether an address belongs to this machine. It does not know which members are *alive*, and an address proves
-//! nothing: safety depends on the journals alone.
+//! look up names, and to check whether an address belongs to this machine. It does not know which members are *alive*, and an
+//! address proves nothing: safety depends on the journals alone.
 
 mod bucket;
 mod host;
