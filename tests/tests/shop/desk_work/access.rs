@@ -5,8 +5,8 @@ mod api;
 use futures::future::join_all;
 use reqwest::Method;
 
-use tests::service::{TASK_TIMEOUT, until_status};
-use tests::{Answer, Cluster, Customer, assert_has, wait_until};
+use tests::service::until_status;
+use tests::{Answer, Cluster, Customer, assert_has};
 
 const PASSWORD: &str = "correct horse";
 
