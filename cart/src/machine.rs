@@ -52,7 +52,8 @@ impl Change {
     /// that of the shop's settings for the passwords that the change may have removed.
     pub(crate) fn needs_scrub(&self) -> bool {
         let is_emptied = || matches!(&self.after, Some(Object::Counters(map)) if map.lines().is_empty());
-        self.before.is_some() && (self.key.as_str() == "shop/settings" || self.key.kind() == "account" && is_emptied())
+        self.before.is_some()
+            && (self.key.as_str().starts_with("shop/settings") || self.key.kind() == "account" && is_emptied())
     }
 }
 

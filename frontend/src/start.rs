@@ -166,6 +166,11 @@ impl Frontend {
         self.server.address()
     }
 
+    /// Returns its services, for tests.
+    pub fn shop(&self) -> Arc<Shop> {
+        Arc::clone(&self.shop)
+    }
+
     /// Serves until it is stopped, and then finishes the mails that have begun, and the off-site copy.
     pub async fn run(self) -> Result<(), ServeError> {
         let result = self.server.run().await;

@@ -151,7 +151,8 @@ impl Sources {
         for (source, _) in
             self.tiers.iter().filter(|tier| matches!(tier.part, Part::Cart)).flat_map(|tier| &tier.sources)
         {
-            states.extend(source.query(&query)?.into_iter().filter(|row| row.key == key).map(|row| row.value));
+            states
+                .extend(source.query(&query)?.into_iter().filter(|row| row.key.starts_with(key)).map(|row| row.value));
         }
         Ok(states)
     }

@@ -72,8 +72,9 @@ impl Input {
                 Record::Entries(part, run) => history.push(part, &run),
                 Record::Rows(Part::Cart, rows) => {
                     has_objects = true;
-                    settings
-                        .extend(rows.into_iter().filter(|row| row.key == frontend::SETTINGS_KEY).map(|row| row.value));
+                    settings.extend(
+                        rows.into_iter().filter(|row| row.key.starts_with(frontend::SETTINGS_KEY)).map(|row| row.value),
+                    );
                 }
                 Record::Rows(Part::Order | Part::Catalog, _) => (),
             }

@@ -134,6 +134,20 @@ impl CounterMap {
         self.join(&other.vv, holds, &other.items)
     }
 
+    /// Returns the edits of some actors, as a state of its own. It is the reverse of merging two states without a common actor.
+    ///
+    /// The part lacks the entries that other actors have removed, and also the dots of those removals. So unlike the results of edits, two
+    /// parts with the same version can differ. They merge like any other states.
+    #[must_use]
+    pub fn part(&self, is_included: impl Fn(Actor) -> bool) -> Self {
+        let mut part = Self { vv: VersionVector::new(), items: self.items.clone() };
+        part.retain(|_, dot| is_included(dot.actor));
+        for dot in self.vv.iter().filter(|dot| is_included(dot.actor)) {
+            part.vv.observe(dot);
+        }
+        part
+    }
+
     /// Merges a state that has seen `vv`. `holds` says which of its entries still exist, and `entries` are those to add.
     pub(crate) fn join(
         &mut self,

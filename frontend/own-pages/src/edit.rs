@@ -2,7 +2,7 @@
 
 use crate::form::{Comparison, split_note};
 use crate::page::{YES, book_order, set_book_order, slot};
-use crate::slots::{self, Slots};
+use crate::slots::Slots;
 use crate::{Page, PageField, PageForm, PageId, Site, address};
 use domain::ItemId;
 
@@ -187,7 +187,7 @@ impl Edit<'_> {
                 check(text, MAX_TITLE)?;
             }
         }
-        if text.len() > slots::MAX_BYTES {
+        if text.len() > store::MAX_TEXT_BYTES {
             return Err(EditRefusal::TooLarge);
         }
         self.slots.set(&field.name(), text);
@@ -345,10 +345,7 @@ mod tests {
         };
         assert_eq!(with_notes(MAX_NOTE).err(), Some(EditRefusal::TooLarge));
         let full = with_notes(550).expect("fits");
-        let mut map = crdt::CounterMap::new();
-        let author = tier_clients::objects::Author { actor: wire::cart::shop_actor(1), stamp: 1 << 41 };
-        full.slots.write(&Slots::default(), &mut map, author).expect("written");
-        assert_eq!(crdt::Object::Counters(map).fits(&crdt::Limits::default()), Ok(()));
+        assert_eq!(store::Contents::default().edit_as(1 << 41, |edit| full.slots.write(edit, 1 << 41)), Ok(()));
         let one_more = PageForm::new(Action::AddBooks(vec![ItemId(501)]), "");
         assert_eq!(send(&page, &[], &one_more).err(), Some(EditRefusal::TooManyBooks));
     }

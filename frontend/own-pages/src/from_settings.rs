@@ -4,7 +4,7 @@
 //! books or text.
 
 use crate::page::{YES, book_order, set_book_order, slot};
-use crate::slots::{self, Slots, fingerprint};
+use crate::slots::{Slots, fingerprint};
 use crate::{PageField, PageId, markdown};
 use settings::{Setting, ShopSettings};
 
@@ -34,7 +34,7 @@ pub(crate) fn with_settings(id: &PageId, mut slots: Slots, settings: &ShopSettin
     if id.is_picks() {
         take_picks(&mut slots, settings);
     } else {
-        let escaped = Some(markdown::from_plain(text)).filter(|escaped| escaped.len() <= slots::MAX_BYTES);
+        let escaped = Some(markdown::from_plain(text)).filter(|escaped| escaped.len() <= store::MAX_TEXT_BYTES);
         slots.set(&PageField::Text.name(), escaped.unwrap_or_else(|| text.into()));
     }
     slots

@@ -10,13 +10,13 @@ mod form;
 mod from_settings;
 pub mod markdown;
 mod page;
+mod page_store;
 mod samples;
 mod site;
 mod slots;
-mod store;
 
 pub use edit::{Action, EditRefusal, MAX_BOOKS, MAX_PAGES};
 pub use form::{PageDraft, PageField, PageForm};
 pub use page::{Page, PageId, Pick};
+pub use page_store::{PageError, PageStore};
 pub use site::Site;
-pub use store::{PageError, PageStore};

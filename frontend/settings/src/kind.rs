@@ -1,6 +1,6 @@
 //! The kinds of settings, and the texts that each accepts. An empty text always means the default.
 
-use crate::{SettingsSection, record, typed};
+use crate::{SettingsSection, typed};
 use std::ops::RangeInclusive;
 use text::{Language, Texts};
 
@@ -11,7 +11,8 @@ pub(crate) const PARAGRAPH: usize = 1_000;
 /// Maximum bytes of a text with a line for each row.
 pub(crate) const TABLE: usize = 20_000;
 /// Maximum bytes of the text of a page.
-const PAGE: usize = record::MAX_BYTES;
+const PAGE: usize = 58_807;
+const _: () = assert!(PAGE <= store::MAX_TEXT_BYTES);
 const MAX_DAYS: u16 = 365;
 /// The text of a box with a tick.
 pub(crate) const YES: &str = "yes";

@@ -1,6 +1,6 @@
 //! The settings of the shop that staff change at the desk: its contact details, delivery prices and legal texts.
 //!
-//! They are one object in the cart tier. Each frontend reads it every few seconds and keeps the last state, so no page waits for
+//! They are one table in the cart tier. Each frontend reads it every few seconds and keeps the last state, so no page waits for
 //! it. A shop without carts has no settings.
 
 pub mod accepted_payments;
@@ -31,8 +31,7 @@ pub mod rows;
 mod secret;
 mod section;
 mod setting;
-mod store;
-mod stored_files;
+mod settings_store;
 pub mod stripe_key;
 pub mod supplier_records;
 mod tax_rates;
@@ -58,7 +57,7 @@ pub use orders::{EVERYONE, WITH_TOKEN};
 pub use recipient::{Recipient, RecipientError};
 pub use section::SettingsSection;
 pub use setting::Setting;
-pub use store::{ChangeError, SETTINGS_KEY, SaveError, SettingsStore, stored_offsite_setting};
+pub use settings_store::{SETTINGS_KEY, SaveError, SettingsStore, stored_offsite_setting};
 
 /// The value of [`Setting::TaxMode`] for prices that include tax, which is the default.
 pub const TAX_INCLUDED: &str = "included";

@@ -3,7 +3,7 @@
 //! Each line of [`Setting::SupplierNames`] has a supplier's name, a semicolon and a former name. Each line of
 //! [`Setting::SupplierLayouts`] has any of its names, a semicolon and a [`ListLayout`] as JSON. The latest lines come first.
 
-use crate::{Setting, ShopSettings, record, store};
+use crate::{Setting, ShopSettings, record};
 use domain::supplier::Supplier;
 use text::ENGLISH;
 use wire::import::ListLayout;
@@ -70,9 +70,9 @@ pub(crate) fn names_after_change(before: &[Supplier], after: &[Supplier]) -> Str
 impl ShopSettings {
     /// Reads only the settings about suppliers, from the states of their object as JSON.
     pub fn suppliers_from_states(states: &[String]) -> Option<Self> {
-        let map = store::merge_states(states)?;
+        let table = store::Contents::from_states(states);
         let settings = [Setting::Suppliers, Setting::SupplierNames, Setting::SupplierLayouts];
-        Self::read(settings.map(|setting| (setting, record::read_item(&map, setting.name()))).into(), ENGLISH).ok()
+        Self::read(settings.map(|setting| (setting, record::plain_text(&table, setting))).into(), ENGLISH).ok()
     }
 
     /// The layouts of a supplier's lists, the latest first.

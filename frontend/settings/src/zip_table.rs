@@ -2,33 +2,29 @@
 //!
 //! Each frontend reads it once and keeps it with the settings, so a checkout makes no call for it.
 
-use crate::stored_files::StoredFiles;
-use crate::{ChangeError, Setting, ShopSettings};
+use crate::{Setting, ShopSettings};
 use pricing::ZipRates;
-use tier_clients::objects::{Objects, ObjectsError};
+use store::{Files, ObjectsError, Store, StoreError};
 
 /// Maximum rows of a table. The United States have about 42,000 codes.
 pub const MAX_CODES: usize = 100_000;
-/// Stored bytes of a code that shares its state and rate with no other.
-const MAX_CODE_BYTES: usize = 16;
 
 /// The present and earlier tables.
-pub struct ZipTables(StoredFiles);
+pub struct ZipTables(Files);
 
 impl ZipTables {
-    pub(crate) const fn new(objects: Objects) -> Self {
-        Self(StoredFiles { objects, kind: "zip", max_bytes: MAX_CODES * MAX_CODE_BYTES })
+    pub(crate) fn new(store: &Store) -> Self {
+        Self(Files::new(store, "zip"))
     }
 
     /// Stores a table, and returns its name. It applies only once the settings name it.
-    pub async fn store(&self, rates: &ZipRates) -> Result<String, ChangeError> {
-        Ok(self.0.write(rates.to_string().as_bytes()).await?.to_string())
+    pub async fn store(&self, rates: &ZipRates) -> Result<String, StoreError> {
+        self.0.write(rates.to_string().as_bytes()).await
     }
 
     /// Returns the table with this name; `None` if the shop has no such table.
     pub async fn load(&self, name: &str) -> Result<Option<ZipRates>, ObjectsError> {
-        let Ok(hash) = name.parse() else { return Ok(None) };
-        let file = self.0.read(hash).await?;
+        let file = self.0.read(name).await?;
         Ok(file.and_then(|file| ZipRates::from_stored(str::from_utf8(&file).ok()?)))
     }
 }

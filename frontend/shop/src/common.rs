@@ -5,7 +5,6 @@ pub(crate) mod claim;
 pub mod currency;
 pub(crate) mod guesses;
 pub(crate) mod internal_setting;
-pub(crate) mod shop_object;
 pub mod watchers;
 
 use domain::IdempotencyKey;

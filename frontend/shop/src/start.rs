@@ -52,6 +52,7 @@ use settings::{Deployment, SettingsStore};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
+use store::Store;
 use tier_clients::Clients;
 use uuid::Uuid;
 
@@ -97,12 +98,13 @@ impl Shop {
         readiness: &Readiness,
     ) -> Self {
         let Clients { cache, catalogs, orders, objects } = clients;
+        let store = &Store::new(objects.clone());
         let is_rehearsal = config.paths.rehearsal().exists();
         let secret = secrets.names.expose();
         let browse = Browse::new(Arc::clone(cache), Arc::clone(catalogs));
         let currency = Arc::new(Currency::new(catalogs.fleet().clone(), caller.clone(), config.currency));
         let deployment = Deployment { url: config.url.unwrap_or_default(), is_public: config.is_public, is_rehearsal };
-        let settings = Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency), deployment));
+        let settings = Arc::new(SettingsStore::new(store, secret, Arc::clone(&currency), deployment));
         let sourcing = Sourcing::new(Arc::clone(&settings));
         let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
         // All frontends have to name the same address to the provider.
@@ -118,7 +120,7 @@ impl Shop {
             settings: Arc::clone(&settings),
         });
         let queues = Arc::new(Queues::new(&reader, Arc::clone(catalogs)));
-        let on_order = OnOrder::new(objects, Arc::clone(&settings));
+        let on_order = OnOrder::new(store, Arc::clone(&settings));
         let inventory = Inventory::new(clients, browse.clone(), Arc::clone(&queues), on_order.clone());
         let visitor_limits = Arc::new(VisitorLimits::new(Arc::clone(&reader), secret));
         let changes = ChangeRecord::new(Arc::clone(catalogs));
@@ -132,7 +134,7 @@ impl Shop {
             orders: Arc::clone(orders),
             customers,
             changes: changes.clone(),
-            lookups: Lookups::new(objects.clone(), secret),
+            lookups: Lookups::new(store, secret),
             browse: browse.clone(),
             inventory: inventory.clone(),
             settings: Arc::clone(&settings),
@@ -166,24 +168,24 @@ impl Shop {
             buying: BuyingServices {
                 carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
                 checkout,
-                codes: Codes::new(objects, &settings, &currency, &gift_cards),
-                till: Till::new(counter.clone(), objects),
+                codes: Codes::new(store, &settings, &currency, &gift_cards),
+                till: Till::new(counter.clone(), store),
                 counter,
                 lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
-                marks: Marks::new(objects.clone(), secret),
+                marks: Marks::new(store, secret),
                 contexts,
             },
             order_reader: Arc::clone(&order_service.reader),
-            webhook_cursor: WebhookCursor::new(objects),
+            webhook_cursor: WebhookCursor::new(store),
             orders: order_service,
             gift_cards,
-            stock: StockServices { inventory, on_order, purchasing, unrecognised: UnrecognisedBooks::new(objects) },
+            stock: StockServices { inventory, on_order, purchasing, unrecognised: UnrecognisedBooks::new(store) },
             mailer,
-            people: people_services(clients, secrets, readiness, sign_outs),
+            people: people_services(store, secrets, readiness, sign_outs),
             books: BookServices {
                 browse,
                 imports: Imports::new(Arc::clone(catalogs)),
-                publishers: Publishers::new(objects),
+                publishers: Publishers::new(store),
                 sourcing,
                 libraries: isbn_lookup::Libraries::new(config.library_api_url.as_ref()),
                 png_covers: PngCovers::default(),
@@ -191,7 +193,7 @@ impl Shop {
                 feed_ids: Uuid::new_v5(&Uuid::NAMESPACE_OID, secrets.cluster.to_string().as_bytes()),
             },
             system: SystemServices { health, census, served_by: ServedBy::new(config.name.as_str()), restore },
-            pages: PageStore::new(objects.clone(), Arc::clone(catalogs), Arc::clone(&settings), secret),
+            pages: PageStore::new(store, Arc::clone(catalogs), Arc::clone(&settings), secret),
             settings,
             changes,
             currency,
@@ -217,9 +219,9 @@ impl Shop {
     }
 }
 
-fn people_services(clients: &Clients, secrets: &Secrets, readiness: &Readiness, sign_outs: SignOuts) -> PeopleServices {
+fn people_services(store: &Store, secrets: &Secrets, readiness: &Readiness, sign_outs: SignOuts) -> PeopleServices {
     PeopleServices {
-        accounts: Accounts::new(clients.objects.clone(), secrets.names.expose()),
+        accounts: Accounts::new(store, secrets.names.expose()),
         staff: StaffSessions::new(secrets, readiness.clone(), sign_outs),
         signer: Signer::new(secrets.signing.expose()),
         newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),

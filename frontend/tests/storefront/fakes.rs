@@ -4,7 +4,7 @@ mod carts;
 mod retirement;
 mod search;
 
-pub(crate) use carts::cart;
+pub(crate) use carts::{Held, cart, merged};
 
 use actix_web::web::{Data, Json, Path, Query, ServiceConfig};
 use actix_web::{HttpResponse, web};
@@ -89,7 +89,7 @@ pub(crate) struct World {
     /// The object whose writes wait at all cart replicas.
     pub(crate) paused_object: Mutex<Option<wire::cart::Key>>,
     /// The objects of each cart replica.
-    objects: Mutex<BTreeMap<String, carts::Held>>,
+    objects: Mutex<BTreeMap<String, Held>>,
 }
 
 impl World {

@@ -25,4 +25,5 @@ mod reading;
 mod records;
 mod retiring;
 mod searching;
+mod shop_records;
 mod stage;

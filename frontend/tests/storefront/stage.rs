@@ -9,8 +9,10 @@ use frontend::start::{Settings, Tiers, bind};
 use reqwest::{Client, Method, RequestBuilder, Response, StatusCode};
 use serde_json::{Value, json};
 use serve::{Limits, Readiness, Server, Stopper};
+use shop::Shop;
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::sync::Arc;
 use std::time::Duration;
 use tempfile::TempDir;
 use tier_clients::cache::CacheMode;
@@ -25,6 +27,8 @@ pub(crate) struct Stage {
     pub(crate) secrets: Secrets,
     replicas: BTreeMap<String, Running>,
     frontends: Vec<SocketAddr>,
+    /// The services of each frontend.
+    pub(crate) shops: Vec<Arc<Shop>>,
     tiers: Tiers,
     client: Client,
     _dir: TempDir,
@@ -150,7 +154,8 @@ impl Stage {
             paths: cluster::Paths::new(dir.path()),
         };
         let client = web_client::plain().redirect(reqwest::redirect::Policy::none()).build().expect("a client");
-        let mut stage = Self { world, secrets, replicas, frontends: Vec::new(), tiers, client, _dir: dir };
+        let mut stage =
+            Self { world, secrets, replicas, frontends: Vec::new(), shops: Vec::new(), tiers, client, _dir: dir };
         stage.add_frontend("frontend", CacheMode::Join).await;
         stage
     }
@@ -179,6 +184,7 @@ impl Stage {
         let bound = bind(member(name), self.secrets.clone(), self.tiers.clone(), settings, None).expect("a port");
         let at = self.frontends.len();
         self.frontends.push(bound.address());
+        self.shops.push(bound.shop());
         rt::spawn(bound.run());
         self.eventually(async || self.get_from(at, "/readyz").await.status == 200).await;
         // Wait until both tiers have been probed, so that no test runs before that.

@@ -1,7 +1,8 @@
 //! The client of the cart tier: reads and writes objects on the replicas that hold them.
 //!
 //! `quorum` decides; `requests` sends the requests and waits. There is no other coordinator: each frontend knows which
-//! replicas hold a key, asks them itself, and writes as an actor of its own. `lists.rs` and `cart.rs` interpret the objects.
+//! replicas hold a key, asks them itself, and writes as an actor of its own. Carts, lists and the crate `store` interpret
+//! the objects.
 
 mod actor;
 mod layout;
@@ -232,17 +233,18 @@ impl Objects {
         self.turns.run_locked(key.clone(), change).await
     }
 
-    /// Like [`Self::change`], without a read: for a key that was made up a moment ago, and that no other request knows.
-    pub async fn create<E: From<ObjectsError>>(
+    /// Like [`Self::change`], without a read: for a state that the caller has read, or for a key that no other request knows yet.
+    pub async fn edit<E: From<ObjectsError>>(
         &self,
         key: &Key,
-        empty: Object,
+        state: Object,
+        read_at: Instant,
         edit: impl FnOnce(&mut Object, Author) -> Result<(), E>,
     ) -> Result<Changed, E> {
         if self.is_none() {
             return Err(ObjectsError::None.into());
         }
-        self.turns.run_locked(key.clone(), self.edit_and_write(key, empty, Instant::now(), edit)).await
+        self.turns.run_locked(key.clone(), self.edit_and_write(key, state, read_at, edit)).await
     }
 
     /// Changes an object again after the change `earlier`, in the background and usually without a read. For edits that may get

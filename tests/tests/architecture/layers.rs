@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 17] = [
+const LAYERS: [(&str, &[&str]); 18] = [
     (
         "frontend",
         &["storefront", "desk-system", "desk-office", "desk-api", "desk", "web", "operations", "shop", "tier-clients"],
@@ -17,9 +17,13 @@ const LAYERS: [(&str, &[&str]); 17] = [
     ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
     ("operations", &["shop", "text", "tier-clients"]),
-    ("shop", &["document-text", "lists", "session", "own-pages", "settings", "covers", "tier-clients", "text"]),
-    ("own-pages", &["settings", "tier-clients", "text"]),
-    ("settings", &["tier-clients", "text"]),
+    (
+        "shop",
+        &["document-text", "lists", "session", "own-pages", "settings", "covers", "store", "tier-clients", "text"],
+    ),
+    ("own-pages", &["settings", "store", "tier-clients", "text"]),
+    ("settings", &["store", "text"]),
+    ("store", &["tier-clients"]),
     ("document-text", &["settings", "text"]),
     ("lists", &["session", "text", "tier-clients"]),
     ("session", &[]),
@@ -142,6 +146,22 @@ fn a_frontend_has_no_database_and_no_search_index() {
             assert!(!crates[layer].needs.contains(wrong), "{layer} depends on {wrong}");
         }
     }
+}
+
+#[test]
+fn only_carts_lists_and_the_store_use_crdts() {
+    const USERS: [&str; 7] = [
+        "frontend/lists/",
+        "frontend/session/src/contexts.rs",
+        "frontend/shop/src/buying/cart",
+        "frontend/store/",
+        "frontend/storefront/src/api/openapi/",
+        "frontend/storefront/src/pages/list.rs",
+        "frontend/tier-clients/src/objects",
+    ];
+    let mut files = files_with(&LAYERS.map(|(layer, _)| layer), "crdt::");
+    files.retain(|path| !USERS.iter().any(|user| path.starts_with(user)));
+    assert_eq!(files, [""; 0]);
 }
 
 #[test]

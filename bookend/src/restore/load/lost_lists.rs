@@ -38,7 +38,7 @@ impl ListTraces {
     }
 
     pub(super) fn add_objects(&mut self, rows: &[Row]) {
-        self.settings.extend(rows.iter().filter(|row| row.key == SETTINGS_KEY).map(|row| row.value.clone()));
+        self.settings.extend(rows.iter().filter(|row| row.key.starts_with(SETTINGS_KEY)).map(|row| row.value.clone()));
     }
 
     /// Tells this machine's catalogs which lists are lost, so that Today names them. Returns the warnings for the operator. Blocks.

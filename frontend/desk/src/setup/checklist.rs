@@ -56,7 +56,7 @@ impl Checklist {
 
 /// Returns the checklist for Today; `None` if it is finished or hidden, or if its state is not known.
 pub async fn checklist(shop: &Shop, texts: Texts) -> Option<Checklist> {
-    let has_settings = shop.settings.inspect(|_| Some(())).is_some();
+    let has_settings = shop.settings.contents().is_some();
     if !has_settings || shop.settings.current().checklist_marks().has(Mark::Hidden) {
         return None;
     }

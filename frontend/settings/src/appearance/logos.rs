@@ -1,19 +1,17 @@
 //! Stores the pictures of logos, notices and pages, and caches their renditions. A picture is never deleted, because issued
 //! documents name it.
 
-use crate::ChangeError;
-use crate::stored_files::StoredFiles;
-use brand::{Logo, LogoHash, Photo, PictureError, Rendition};
+use brand::{LogoHash, Photo, PictureError, Rendition};
 use bytes::Bytes;
 use moka::sync::Cache;
 use std::sync::Arc;
-use tier_clients::objects::{Objects, ObjectsError};
+use store::{Files, ObjectsError, Store, StoreError};
 use tokio::sync::Semaphore;
 
 /// Maximum bytes of the cached renditions.
 const MAX_CACHED_BYTES: u64 = 64 << 20;
 
-/// [`Logo::from_upload`], [`Logo::from_notice`] or [`Photo::from_upload`].
+/// `Logo::from_upload`, `Logo::from_notice` or [`Photo::from_upload`].
 type PictureReader<T> = fn(&[u8]) -> Result<(T, Vec<u8>), PictureError>;
 
 /// A file that is served from a stored picture.
@@ -32,23 +30,22 @@ pub enum UploadError {
     Picture(#[from] PictureError),
     /// The cart tier did not store it. A retry is safe.
     #[error(transparent)]
-    Store(#[from] ChangeError),
+    Store(#[from] StoreError),
 }
 
 /// The pictures of the shop's present and earlier logos, and the photos of its pages.
 pub struct Logos {
-    files: StoredFiles,
+    files: Files,
     renditions: Cache<(LogoHash, Variant), Bytes>,
     /// Uploads are read one at a time, because a photo needs up to 150 MB.
     upload_turn: Arc<Semaphore>,
 }
 
 impl Logos {
-    pub(crate) fn new(objects: Objects) -> Self {
+    pub(crate) fn new(store: &Store) -> Self {
         let size = |_: &_, file: &Bytes| u32::try_from(file.len()).unwrap_or(u32::MAX);
         let renditions = Cache::builder().max_capacity(MAX_CACHED_BYTES).weigher(size).build();
-        let files = StoredFiles { objects, kind: "logo", max_bytes: Logo::MAX_NOTICE_BYTES };
-        Self { files, renditions, upload_turn: Arc::new(Semaphore::new(1)) }
+        Self { files: Files::new(store, "logo"), renditions, upload_turn: Arc::new(Semaphore::new(1)) }
     }
 
     /// Stores the picture of an uploaded file. Customers see it only once the settings or a page name it.
@@ -97,7 +94,7 @@ impl Logos {
         if let Some(png) = self.renditions.get(&(hash, Variant::Stored)) {
             return Ok(Some(png));
         }
-        let png = self.files.read(hash).await?.map(Bytes::from);
+        let png = self.files.read(&hash.to_string()).await?.map(Bytes::from);
         if let Some(png) = &png {
             self.renditions.insert((hash, Variant::Stored), png.clone());
         }

@@ -220,7 +220,7 @@ impl Carts {
     pub async fn add_to_new(&self, session: &Session, item: ItemId, quantity: Quantity) -> Result<Cart, CartError> {
         let book = self.available_book(item, &session.seen).await?;
         let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, book.state(), quantity);
-        match self.objects.create(&key(&session.buyer()), empty_map(), edit).await {
+        match self.objects.edit(&key(&session.buyer()), empty_map(), std::time::Instant::now(), edit).await {
             Ok(changed) => Ok(self.shown(&changed.object, &session.seen).await),
             // The visitor gets no cookie of this session, so no request will find its cart.
             Err(CartError::Objects(ObjectsError::Uncertain)) => Err(ObjectsError::Unreachable.into()),

@@ -3,9 +3,7 @@
 use crate::common::currency::Currency;
 use crate::common::guesses::Guesses;
 use crate::common::internal_setting::save_internal_setting;
-use crate::common::shop_object::ShopObject;
 use crate::gift_cards::GiftCards;
-use crdt::{Line, Lines};
 use domain::calendar::Date;
 use domain::discount::{CodeName, DiscountName};
 use domain::draw::{Draw, DrawKey, DrawKind};
@@ -16,10 +14,10 @@ use session::rate_limiter::{Address, RateLimited};
 use settings::{Setting, SettingsStore};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use tier_clients::objects::Objects;
+use store::{Edit, Kind, Store, Table};
 
 pub const MAX_CODES: usize = 1_000;
-const FIELD: &str = "code";
+const CODE: Kind<DiscountCode> = Kind::json("", "code");
 
 /// Why a customer does not get a code's discount. The texts are those of the API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -66,7 +64,7 @@ pub enum Saved {
 }
 
 pub struct Codes {
-    object: ShopObject,
+    table: Table,
     settings: Arc<SettingsStore>,
     currency: Arc<Currency>,
     cards: Arc<GiftCards>,
@@ -75,13 +73,13 @@ pub struct Codes {
 
 impl Codes {
     pub(crate) fn new(
-        objects: &Objects,
+        store: &Store,
         settings: &Arc<SettingsStore>,
         currency: &Arc<Currency>,
         cards: &Arc<GiftCards>,
     ) -> Self {
         Self {
-            object: ShopObject::new(objects.clone(), "discount-codes"),
+            table: store.table("shop", "discount-codes"),
             settings: Arc::clone(settings),
             currency: Arc::clone(currency),
             cards: Arc::clone(cards),
@@ -94,9 +92,9 @@ impl Codes {
         let name: CodeName = typed.parse().map_err(|_| CodeError::Unknown)?;
         self.guesses.count(name.as_str(), from)?;
         let settings = self.settings.loaded().await.map_err(|_| CodeError::Unavailable)?;
-        let lines = self.object.lines().await.map_err(|_| CodeError::Unavailable)?;
+        let codes = self.table.read().await.map_err(|_| CodeError::Unavailable)?;
         let DiscountCode { name, benefit, scope, minimum, days, max_uses } =
-            lines.get(name.as_str()).and_then(read).ok_or(CodeError::Unknown)?;
+            codes.get(&CODE, name.as_str()).ok_or(CodeError::Unknown)?;
         if let Some(first) = days.first.filter(|first| settings.today() < *first) {
             return Err(CodeError::NotYet(first));
         }
@@ -141,45 +139,55 @@ impl Codes {
 
     /// Returns all codes, by name.
     pub async fn all(&self) -> Result<Vec<DiscountCode>, Problem> {
-        Ok(self.object.lines().await?.values().filter_map(read).collect())
+        Ok(self.table.read().await?.all(&CODE).into_values().collect())
     }
 
     /// Adds a code, or replaces the one that is called `former`.
     pub async fn save(&self, code: &DiscountCode, former: Option<&CodeName>) -> Result<Saved, Problem> {
         // First, so that no code exists for which the checkout has no field.
         self.announce(true).await?;
-        let line =
-            Line { fields: [(FIELD.to_owned(), serde_json::json!(code).to_string())].into(), ..Line::from_count(1) };
-        let mut saved = Saved::Done;
-        let change = |lines: &mut Lines| {
-            let is_replaced = former.is_some_and(|former| lines.contains_key(former.as_str()));
-            saved = match lines.get(code.name.as_str()).and_then(read) {
+        let save = |codes: &mut Edit| {
+            let is_replaced = former.is_some_and(|former| codes.has(&CODE, former.as_str()));
+            match codes.get(&CODE, code.name.as_str()) {
                 // A form that is sent twice finds its own code.
-                Some(other) if other != *code && former != Some(&code.name) => Saved::NameTaken,
-                None if lines.len() >= MAX_CODES && !is_replaced => Saved::Full,
-                Some(_) | None => Saved::Done,
-            };
-            if saved == Saved::Done {
-                lines.retain(|name, _| former.is_none_or(|former| former.as_str() != name));
-                lines.insert(code.name.to_string(), line);
+                Some(other) if other != *code && former != Some(&code.name) => return Saved::NameTaken,
+                None if codes.all(&CODE).len() >= MAX_CODES && !is_replaced => return Saved::Full,
+                Some(_) | None => (),
             }
+            if let Some(former) = former {
+                codes.remove(&CODE, former.as_str());
+            }
+            codes.put(&CODE, code.name.as_str(), code);
+            Saved::Done
         };
-        self.object.change(change).await?;
+        let saved = self.table.change(save).await?;
+        // Again, because a colleague may have deleted the only other code meanwhile.
+        if let Err(problem) = self.announce(true).await {
+            tracing::info!(error = problem.detail, "can't check that the checkout still asks for a discount code");
+        }
         Ok(saved)
     }
 
     /// Deletes a code, and returns it. Orders keep their discount.
     pub async fn delete(&self, name: &CodeName) -> Result<Option<DiscountCode>, Problem> {
-        let (mut deleted, mut has_codes) = (None, true);
-        let change = |lines: &mut Lines| {
-            deleted = lines.remove(name.as_str()).as_ref().and_then(read);
-            has_codes = !lines.is_empty();
-        };
-        self.object.change(change).await?;
-        if let Err(problem) = self.announce(has_codes).await {
-            tracing::info!(error = problem.detail, "the checkout still asks for a discount code");
+        let deleted = self.table.change(|codes| codes.remove(&CODE, name.as_str())).await?;
+        if let Err(problem) = self.withdraw_announcement().await {
+            tracing::info!(error = problem.detail, "the checkout may still ask for a discount code");
         }
         Ok(deleted)
+    }
+
+    /// Stops asking customers for a code, if a quorum knows of none.
+    async fn withdraw_announcement(&self) -> Result<(), Problem> {
+        let has_none = async || self.table.certain().await.is_ok_and(|codes| codes.is_empty());
+        if has_none().await {
+            self.announce(false).await?;
+            // A colleague may have saved a code meanwhile.
+            if !has_none().await {
+                self.announce(true).await?;
+            }
+        }
+        Ok(())
     }
 
     /// Tells all frontends whether to ask customers for a code.
@@ -187,8 +195,4 @@ impl Codes {
         let text = if has_codes { "yes" } else { "" };
         save_internal_setting(&self.settings, &self.currency, Setting::HasCodes, text.into()).await
     }
-}
-
-fn read(line: &Line) -> Option<DiscountCode> {
-    serde_json::from_str(line.fields.get(FIELD)?).ok()
 }

@@ -8,20 +8,20 @@
 //!
 //! **Each line counts once.** The id of a line's order is derived from its key, so the order itself is the proof that the line was
 //! imported. A restore that loses the order gives the copy back too, and the next import sells it again. Lines that made no order
-//! are remembered in the cart tier (`store`), which backups include. Every step can be repeated, so nothing has to be cleaned up
+//! are remembered in the cart tier (`records`), which backups include. Every step can be repeated, so nothing has to be cleaned up
 //! after a crash: the same file is simply imported again.
 
 mod answers;
 mod facts;
 mod files;
 mod import;
-mod store;
+mod records;
 mod undo;
 
 pub use answers::{Answer, AnswerOutcome, OpenQuestion};
 pub use files::{FileChoices, SalesFile, Unclear};
 pub use import::{ImportPart, LineOutcome, Tally};
-pub use store::{Batch, LastImport, MAX_QUESTIONS, Question, Ticket, TillState};
+pub use records::{Batch, LastImport, MAX_QUESTIONS, Question, Ticket, TillState};
 pub use undo::UndoPart;
 
 use super::counter::{Counter, HandOverError};
@@ -30,11 +30,11 @@ use domain::order::{Order, Purchase};
 use domain::sale::{Basket, QuoteLine};
 use domain::till::TillLine;
 use domain::{Buyer, Fulfilment, ItemState, OperatorName, OrderId, Problem, Quantity};
+use records::Records;
 use session::Seen;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use store::Store;
-use tier_clients::objects::Objects;
 
 /// Sales that are made at once. They share commits.
 const CONCURRENT_SALES: usize = 32;
@@ -50,17 +50,17 @@ const FINISH_INTERVAL: Duration = Duration::from_secs(20);
 #[derive(Clone)]
 pub struct Till {
     counter: Counter,
-    store: Store,
+    records: Records,
 }
 
 impl Till {
-    pub(crate) fn new(counter: Counter, objects: &Objects) -> Self {
-        Self { counter, store: Store::new(objects.clone()) }
+    pub(crate) fn new(counter: Counter, store: &Store) -> Self {
+        Self { counter, records: Records::new(store) }
     }
 
     /// Returns the last import and the open questions, as they were stored.
     pub async fn state(&self) -> Result<TillState, Problem> {
-        self.store.state().await
+        self.records.state().await
     }
 
     fn order_id(&self, ticket: &Ticket) -> OrderId {

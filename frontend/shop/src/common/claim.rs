@@ -10,7 +10,13 @@
 //! nothing else. If a wrong clock causes the removal of an active attempt, both claimants see the other's mark in the last
 //! read, and withdraw.
 
+use store::{Edit, Fields, Kind, Record};
 use uuid::Uuid;
+
+/// The key of an attempt ends with the claimant's id. Its record may have further fields.
+pub(crate) const ATTEMPT: Kind<Attempt> = Kind::fields("");
+const CREATED: &str = "created";
+const SURE: &str = "sure";
 
 /// Age in milliseconds after which an attempt that is not sure counts as abandoned. Longer than any attempt takes.
 pub(crate) const ABANDONED_MS: u64 = 30_000;
@@ -30,6 +36,30 @@ impl Attempt {
     /// Returns the sort key of attempts: every claimant sorts the earliest first.
     pub(crate) fn rank(&self) -> (u64, Uuid) {
         (self.created_ms, self.id)
+    }
+}
+
+impl Record for Attempt {
+    fn from_fields(key: &str, fields: &Fields) -> Option<Self> {
+        let id = key.rsplit('/').next()?.parse().ok()?;
+        Some(Self { id, created_ms: fields.get(CREATED)?.parse().ok()?, sure: fields.contains_key(SURE) })
+    }
+
+    fn to_fields(&self) -> Fields {
+        let sure = self.sure.then(|| (SURE.into(), "1".into()));
+        sure.into_iter().chain([(CREATED.into(), self.created_ms.to_string())]).collect()
+    }
+}
+
+/// Marks an attempt as sure, unless another claimant has removed it as abandoned. The next read shows that.
+pub(crate) fn confirm(edit: &mut Edit, key: &str) {
+    edit.update(&ATTEMPT, key, |attempt| attempt.sure = true);
+}
+
+/// Removes an attempt, unless it is another claimant's and has become sure meanwhile.
+pub(crate) fn remove(edit: &mut Edit, key: &str, mine: Uuid) {
+    if !edit.get(&ATTEMPT, key).is_some_and(|attempt| attempt.sure && attempt.id != mine) {
+        edit.remove(&ATTEMPT, key);
     }
 }
 

@@ -1,9 +1,8 @@
 //! Stores how far the changes of orders have been sent to `webhook_url`, so that any frontend can go on from there.
 
 use super::listing::ChangeCursor;
-use crate::common::shop_object::ShopObject;
 use domain::Problem;
-use tier_clients::objects::Objects;
+use store::{Store, Table};
 
 const CURSOR: &str = "read ";
 const SKIP: &str = "skip ";
@@ -15,16 +14,16 @@ pub struct WebhookPosition {
     pub skip_before_ms: Option<u64>,
 }
 
-pub struct WebhookCursor(ShopObject);
+pub struct WebhookCursor(Table);
 
 impl WebhookCursor {
-    pub(crate) fn new(objects: &Objects) -> Self {
-        Self(ShopObject::new(objects.clone(), "webhook"))
+    pub(crate) fn new(store: &Store) -> Self {
+        Self(store.table("shop", "webhook"))
     }
 
     /// Returns `None` if the shop has never had the address. An outdated position would do, but a missing one would skip orders.
     pub async fn load(&self) -> Result<Option<WebhookPosition>, Problem> {
-        let texts = self.0.texts().await?;
+        let texts = self.0.certain().await?.set("");
         let cursor = texts.iter().filter_map(|text| text.strip_prefix(CURSOR)).collect::<Vec<_>>().join(".");
         let skip_before_ms = texts.iter().find_map(|text| text.strip_prefix(SKIP)?.parse().ok());
         // A cursor that can't be read begins with the first order.
@@ -36,6 +35,6 @@ impl WebhookCursor {
         let cursor = position.cursor.to_string();
         let parts = cursor.split_terminator('.').map(|part| format!("{CURSOR}{part}"));
         let skip = format!("{SKIP}{}", position.skip_before_ms.map_or("nothing".into(), |at_ms| at_ms.to_string()));
-        self.0.change_texts(|texts| *texts = parts.chain([skip]).collect()).await
+        Ok(self.0.change(|edit| edit.put_set("", &parts.chain([skip]).collect())).await?)
     }
 }

@@ -1,22 +1,20 @@
 //! Finds orders by their number and the e-mail address that the customer left with them.
 //!
 //! An order with a customer has the address in its encrypted data. The checkout page also accepts an address without a customer,
-//! and a corrected one. It is not stored: each order of that page has an object in the cart tier, named by a hash of the order's
-//! number. The object stores the order's id under a hash of number and address. Both hashes use a key of the cluster, so an object
+//! and a corrected one. It is not stored: each order of that page has a table in the cart tier, named by a hash of the order's
+//! number. The table stores the order's id under a hash of number and address. Both hashes use a key of the cluster, so a table
 //! does not reveal the address.
 
 use crate::people::accounts::comparison_form;
-use crdt::{Line, Object};
-use domain::OrderNumber;
 use domain::account::Email;
 use domain::order::Order;
+use domain::{OrderId, OrderNumber};
 use public_api::customer::Customer;
 use session::rate_limiter::GuessLimiter;
 use std::time::Duration;
-use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use store::{Edit, Kind, Store, StoreError, Table};
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
-use wire::cart::Key;
 
 /// Rate limit of lookups from one network address: burst, and interval of one more lookup. Order numbers are easy to guess.
 const LOOKUPS_PER_ADDRESS: (u32, Duration) = (30, Duration::from_secs(10));
@@ -24,8 +22,7 @@ const LOOKUPS_PER_ADDRESS: (u32, Duration) = (30, Duration::from_secs(10));
 const LOOKUPS_PER_EMAIL_AND_ADDRESS: (u32, Duration) = (10, Duration::from_mins(1));
 /// Rate limit of lookups with one e-mail address from all network addresses.
 const LOOKUPS_PER_EMAIL: (u32, Duration) = (100, Duration::from_secs(10));
-/// The field with the order's id.
-const ORDER: &str = "order";
+const ORDER: Kind<OrderId> = Kind::text("", "order");
 
 /// An order whose number and e-mail address a visitor knows. That does not make the visitor its customer.
 pub(crate) struct FoundOrder {
@@ -57,16 +54,16 @@ fn is_same_name(one: &str, other: &str) -> bool {
 
 /// Finds orders by number and e-mail address.
 pub(crate) struct Lookups {
-    objects: Objects,
+    store: Store,
     names: [u8; 32],
     pub(super) guesses: GuessLimiter,
 }
 
 impl Lookups {
-    /// Creates the lookups of the cluster with this token, stored in `objects`.
-    pub(crate) fn new(objects: Objects, token: &str) -> Self {
+    /// Creates the lookups of the cluster with this token.
+    pub(crate) fn new(store: &Store, token: &str) -> Self {
         Self {
-            objects,
+            store: store.clone(),
             names: blake3::derive_key("bookend frontend order lookup v1", token.as_bytes()),
             guesses: GuessLimiter::new(LOOKUPS_PER_ADDRESS, LOOKUPS_PER_EMAIL_AND_ADDRESS, LOOKUPS_PER_EMAIL),
         }
@@ -76,43 +73,35 @@ impl Lookups {
     /// another address creates no second entry. Returns whether the order can certainly be found. The order is valid without
     /// it, so there is only one try.
     pub(crate) async fn keep(&self, order: &Order, email: &Email) -> bool {
-        let edit = |object: &mut Object, Author { actor, stamp }: Author| {
-            let line = Line { fields: [(ORDER.to_owned(), order.id.to_string())].into(), ..Line::from_count(1) };
-            let lines = self.names(order.number, email).map(|name| (name, line.clone())).into();
-            let before = object.context();
-            let put = counters(object)?.put(actor, &before, &lines, stamp);
-            put.map(drop).map_err(|_| ObjectsError::Unreachable)
+        let keep = |edit: &mut Edit| {
+            edit.put_all(&ORDER, &self.names(order.number, email).map(|name| (name, order.id)).into());
         };
-        let kept = self.objects.change(&self.key(order.number), empty_map, edit).await;
-        kept.is_ok_and(|kept| kept.quorum)
+        self.table(order.number).change(keep).await.is_ok()
     }
 
     /// Whether [`keep`](Self::keep) has stored this address for the order; `None` without a quorum.
     pub(super) async fn is_kept(&self, order: &Order, number: OrderNumber, email: &Email) -> Option<bool> {
-        if self.objects.is_none() {
+        if self.store.is_none() {
             return Some(false);
         }
-        let seen = self.objects.see(&self.key(number)).await.ok().filter(|seen| seen.quorum)?;
-        let Some(Object::Counters(map)) = &seen.object else { return Some(false) };
-        let id = self.names(number, email).iter().find_map(|name| map.field(name, ORDER)?.parse().ok());
+        let table = self.table(number).certain().await.ok()?;
+        let id = self.names(number, email).iter().find_map(|name| table.get(&ORDER, name));
         Some(id == Some(order.id))
     }
 
     /// Makes an order unfindable by any e-mail address.
-    pub(crate) async fn forget(&self, order: &Order) -> Result<(), ObjectsError> {
-        for number in order.also.iter().chain([&order.number]).filter(|_| !self.objects.is_none()) {
-            self.objects.clear(&self.key(*number)).await?;
+    pub(crate) async fn forget(&self, order: &Order) -> Result<(), StoreError> {
+        for number in order.also.iter().chain([&order.number]).filter(|_| !self.store.is_none()) {
+            self.table(*number).clear().await?;
         }
         Ok(())
     }
 
-    fn key(&self, number: OrderNumber) -> Key {
-        // A kind and 64 hexadecimal digits always form a valid key.
-        Key::from_parts("lookup", self.hash(&number.to_string()))
-            .unwrap_or_else(|_| unreachable!("a hash is short and visible"))
+    fn table(&self, number: OrderNumber) -> Table {
+        self.store.table("lookup", self.hash(&number.to_string())).with_quorum()
     }
 
-    /// Returns the names of an order's line: for the address in its comparison form, and for the form that the first release
+    /// Returns the names of an order's record: for the address in its comparison form, and for the form that the first release
     /// writes and reads. They are the same for most addresses.
     fn names(&self, number: OrderNumber, email: &Email) -> [String; 2] {
         let as_before = email.as_str().to_lowercase();

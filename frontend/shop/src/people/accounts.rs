@@ -1,10 +1,10 @@
 //! Accounts: sign-up, sign-in and password changes, shared by the pages and the JSON API.
 //!
-//! An account is an object of the cart tier. Its name is a keyed hash of the e-mail address, so it does not reveal the
+//! An account is a table in the cart tier. Its name is a keyed hash of the e-mail address, so it does not reveal the
 //! address. Accounts are read at a quorum only: a replica that missed a password change must not accept the old password,
 //! and an address must not get two accounts. Guests need no account to buy.
 //!
-//! `accounts/directory.rs` finds the object of an address, however it is spelled.
+//! `accounts/directory.rs` finds the table of an address, however it is spelled.
 
 mod common_passwords;
 mod directory;
@@ -19,7 +19,6 @@ pub mod staff;
 pub mod tokens;
 
 use super::customers::email;
-use crdt::{CounterMap, EditError, Object};
 use directory::Directory;
 use domain::account::{Credentials, Email, NewPassword, Password, Visitor};
 use domain::{Problem, ProblemKind};
@@ -30,9 +29,8 @@ use serve::{ClassicRefusal, clock, task};
 use session::Member;
 use session::rate_limiter::{Address, GuessLimiter, RateLimited};
 use std::time::Duration;
-use tier_clients::objects::{Author, Objects, ObjectsError};
+use store::{Contents, Edit, ObjectsError, Store, StoreError};
 use uuid::Uuid;
-use wire::cart::Key;
 
 pub use common_passwords::is_common_password;
 pub(crate) use spelling::comparison_form;
@@ -49,7 +47,7 @@ const GUESSES_PER_ACCOUNT: (u32, Duration) = (100, Duration::from_secs(2));
 const SESSION_CACHE_TTL: Duration = Duration::from_secs(30);
 /// Maximum sessions in the cache of valid sessions.
 const MAX_CACHED_SESSIONS: u64 = 10_000;
-/// The pause between two reads of an object while others claim the same address or link.
+/// The pause between two reads of a table while others claim the same address or link.
 const LOOK_PAUSE: Duration = Duration::from_millis(25);
 
 /// Why a sign-up, sign-in or password change failed. Nothing has changed, except possibly with [`AccountError::Unsure`] and
@@ -85,10 +83,16 @@ impl From<Busy> for AccountError {
     }
 }
 
-impl From<EditError> for AccountError {
-    fn from(error: EditError) -> Self {
-        tracing::error!(%error, "an account can't be written");
-        Self::Busy
+impl From<StoreError> for AccountError {
+    fn from(error: StoreError) -> Self {
+        match error {
+            StoreError::Objects(error) => error.into(),
+            StoreError::NoQuorum => Self::Unsure,
+            StoreError::TooLarge(limit) => {
+                tracing::error!(limit, "an account can't be written");
+                Self::Busy
+            }
+        }
     }
 }
 
@@ -134,7 +138,7 @@ impl From<AccountError> for Problem {
 }
 
 pub struct Accounts {
-    objects: Objects,
+    store: Store,
     directory: Directory,
     fingerprint_key: [u8; 32],
     passwords: Passwords,
@@ -144,17 +148,17 @@ pub struct Accounts {
 }
 
 impl Accounts {
-    /// Creates the accounts of the cluster with this token, stored in `objects`. Starts a task that adds the references which
+    /// Creates the accounts of the cluster with this token. Starts a task that adds the references which
     /// accounts of the first release lack.
     ///
     /// # Panics
     /// Outside a tokio runtime.
-    pub(crate) fn new(objects: Objects, token: &str) -> Self {
+    pub(crate) fn new(store: &Store, token: &str) -> Self {
         let key = |context| blake3::derive_key(context, token.as_bytes());
-        let directory = Directory::new(objects.clone(), key("bookend frontend account name v1"));
+        let directory = Directory::new(store.clone(), key("bookend frontend account name v1"));
         task::spawn(directory.clone().add_references());
         Self {
-            objects,
+            store: store.clone(),
             directory,
             fingerprint_key: key("bookend frontend account fingerprint v1"),
             passwords: Passwords::default(),
@@ -214,11 +218,11 @@ impl Accounts {
     /// # Errors
     /// [`AccountError::NotSignedIn`] if the session has ended; [`AccountError::Objects`].
     pub async fn who(&self, member: &Member) -> Result<Visitor, AccountError> {
-        let seen = self.objects.see(&key(member.name)).await?;
-        match self.account_of(member, seen.object.as_ref()) {
+        let table = self.directory.table(member.name).read().await?;
+        match self.account_of(member, &table) {
             Some(account) => Ok(Visitor::member(account.email)),
-            // Without a quorum, the object may be older than the session.
-            None if !seen.quorum => Err(ObjectsError::Unreachable.into()),
+            // Without a quorum, the table may be older than the session.
+            None if !table.is_certain() => Err(ObjectsError::Unreachable.into()),
             None => Err(AccountError::NotSignedIn),
         }
     }
@@ -233,8 +237,8 @@ impl Accounts {
         if self.valid_sessions.get(&member.name) == Some(*member) {
             return Ok(true);
         }
-        let object = self.objects.certain(&key(member.name)).await?;
-        let holds = self.account_of(member, object.as_ref()).is_some();
+        let table = self.directory.table(member.name).certain().await?;
+        let holds = self.account_of(member, &table).is_some();
         if holds {
             self.valid_sessions.insert(member.name, *member);
         }
@@ -251,14 +255,13 @@ impl Accounts {
     /// Ends a member's session, also for copies of its cookie. Other frontends refuse it within `SESSION_CACHE_TTL`. A failure is
     /// only logged, because the browser has to lose its cookie in any case.
     pub async fn sign_out(&self, member: &Member) {
-        let end = |map: &mut CounterMap, Author { actor, stamp }| {
-            // The object of a deleted account must stay empty.
-            if map.count(&member.account.to_string()) == 0 || sign_outs::contains(map, member) {
-                return Ok(());
+        let end = |edit: &mut Edit| {
+            // The table of a deleted account must stay empty.
+            if edit.has(&record::RECORD, &member.account.to_string()) && !sign_outs::contains(edit, member) {
+                sign_outs::add(edit, member, clock::now_ms() / 1000);
             }
-            sign_outs::add(map, actor, member, stamp / 1000)
         };
-        if let Err(error) = self.directory.change(member.name, end).await {
+        if let Err(error) = self.directory.table(member.name).change(end).await {
             tracing::warn!(%error, "a sign-out may not be stored: a copy of the member's cookie may still be valid");
         }
         self.valid_sessions.invalidate(&member.name);
@@ -296,7 +299,7 @@ impl Accounts {
     }
 
     async fn load(&self, member: &Member) -> Result<Record, AccountError> {
-        self.account_of(member, self.directory.see(member.name).await?.as_ref()).ok_or(AccountError::NotSignedIn)
+        self.account_of(member, &self.directory.see(member.name).await?).ok_or(AccountError::NotSignedIn)
     }
 
     /// Returns a member's account, if this is its password.
@@ -323,8 +326,7 @@ impl Accounts {
 
     async fn store_password(&self, name: [u8; 32], account: Record, new: Password) -> Result<Member, AccountError> {
         let kept = self.passwords.hash(new).await?;
-        let set = |map: &mut _, Author { actor, stamp }| record::set_password(map, actor, stamp, account.id, &kept);
-        self.directory.change(name, set).await?;
+        self.directory.table(name).change(|edit| record::set_password(edit, account.id, &kept)).await?;
         self.valid_sessions.invalidate(&name);
         Ok(self.member(name, &Record { password: Some(kept.clone()), ..account }))
     }
@@ -334,14 +336,14 @@ impl Accounts {
         Member { account: account.id, name, fingerprint: self.fingerprint(account), since_s, session: Uuid::nil() }
     }
 
-    /// Returns the account of a member, if `object` has it with the password that the member signed in with, and the member
+    /// Returns the account of a member, if `table` has it with the password that the member signed in with, and the member
     /// has not signed out.
-    fn account_of(&self, member: &Member, object: Option<&Object>) -> Option<Record> {
-        if matches!(object, Some(Object::Counters(map)) if sign_outs::contains(map, member)) {
+    fn account_of(&self, member: &Member, table: &Contents) -> Option<Record> {
+        if sign_outs::contains(table, member) {
             return None;
         }
         let is_theirs = |one: &Record| one.id == member.account && self.fingerprint(one) == member.fingerprint;
-        self.directory.account_in(member.name, object).filter(is_theirs)
+        self.directory.account_in(member.name, table).filter(is_theirs)
     }
 
     fn fingerprint(&self, account: &Record) -> [u8; 8] {
@@ -356,12 +358,6 @@ impl Accounts {
 /// Whether a link has not expired. One that a clock far ahead has issued must not outlast its lifetime.
 fn is_link_valid(expires_ms: u64, lifetime_ms: u64) -> bool {
     (1..=lifetime_ms + order_rules::tasks::DAY_MS).contains(&expires_ms.saturating_sub(clock::now_ms()))
-}
-
-fn key(name: [u8; 32]) -> Key {
-    let name = blake3::Hash::from_bytes(name).to_hex();
-    // A kind and 64 hexadecimal digits always form a valid key.
-    Key::from_parts("account", name).unwrap_or_else(|_| unreachable!("a hash is short and visible"))
 }
 
 #[cfg(test)]

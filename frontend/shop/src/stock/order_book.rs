@@ -3,16 +3,19 @@
 //! Lines name titles, not customers, so the copy of a cancelled order goes to the next one. Each receipt is a field under the key of
 //! its delivery: a repeated one counts once, and concurrent ones merge.
 
-use crdt::{Line, Lines};
 use domain::ItemId;
 use domain::calendar::{Date, add_days};
 use order_rules::waiting::share_out;
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use std::collections::BTreeMap;
+use store::{Contents, Edit, Fields, Kind, Record};
 use uuid::Uuid;
 
+/// The key of an entry is its title's id, and the key of the form that has ordered it.
+const ENTRY: Kind<Entry> = Kind::fields("");
 const CONTENT: &str = "line";
-/// Stands in place of a form's key in the id of a wish.
+/// Stands in place of a form's key in the key of a wish.
 const WISH: &str = "wish";
 /// Days for which a delivered line is kept, so that its delivery can be undone or repeated.
 const KEPT_DAYS: i32 = 3;
@@ -44,6 +47,34 @@ pub struct Wish {
     pub copies: u32,
 }
 
+enum Entry {
+    Line(SupplierLine),
+    Wish(Wish),
+}
+
+impl Record for Entry {
+    fn from_fields(key: &str, fields: &Fields) -> Option<Self> {
+        let content = fields.get(CONTENT)?;
+        if key.ends_with(WISH) {
+            return serde_json::from_str(content).ok().map(Self::Wish);
+        }
+        let receipts =
+            fields.iter().filter_map(|(name, value)| Some((name.clone(), serde_json::from_str(value).ok()?)));
+        Some(Self::Line(SupplierLine { receipts: receipts.collect(), ..serde_json::from_str(content).ok()? }))
+    }
+
+    fn to_fields(&self) -> Fields {
+        match self {
+            Self::Wish(wish) => [(CONTENT.into(), json!(wish).to_string())].into(),
+            Self::Line(line) => {
+                let receipts =
+                    line.receipts.iter().map(|(delivery, receipt)| (delivery.clone(), json!(receipt).to_string()));
+                receipts.chain([(CONTENT.into(), json!(line).to_string())]).collect()
+            }
+        }
+    }
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OrderBook {
     /// The lines of each title, by the key of the form that has ordered them.
@@ -55,43 +86,26 @@ impl OrderBook {
     /// Maximum open lines. It leaves room for wishes and delivered lines.
     pub const MAX_LINES: usize = 3_000;
 
-    pub(super) fn from_stored(stored: &Lines) -> Self {
+    pub(super) fn from_table(table: &Contents) -> Self {
         let mut book = Self::default();
-        for (id, line) in stored {
-            book.read_line(id, line);
+        for (key, entry) in table.all(&ENTRY) {
+            let Some((Ok(item), form)) = key.split_once(' ').map(|(item, form)| (item.parse(), form)) else { continue };
+            match entry {
+                Entry::Line(line) => drop(book.lines.entry(item).or_default().insert(form.into(), line)),
+                Entry::Wish(wish) => drop(book.wishes.insert(item, wish)),
+            }
         }
         book
     }
 
-    fn read_line(&mut self, id: &str, stored: &Line) -> Option<()> {
-        let (item, key) = id.split_once(' ')?;
-        let (item, content) = (item.parse().ok()?, stored.fields.get(CONTENT)?);
-        if key == WISH {
-            self.wishes.insert(item, serde_json::from_str(content).ok()?);
-        } else {
-            let receipts = stored
-                .fields
-                .iter()
-                .filter_map(|(name, value)| Some((name.clone(), serde_json::from_str(value).ok()?)));
-            let line = SupplierLine { receipts: receipts.collect(), ..serde_json::from_str(content).ok()? };
-            self.lines.entry(item).or_default().insert(key.into(), line);
-        }
-        Some(())
-    }
-
-    pub(super) fn to_stored(&self, today: Date) -> Lines {
-        fn field(name: &str, value: &impl Serialize) -> (String, String) {
-            (name.into(), serde_json::to_string(value).expect("it has a JSON form"))
-        }
-        let stored = |item, key: &str, fields| (format!("{item} {key}"), Line { fields, ..Line::from_count(1) });
+    pub(super) fn write(&self, edit: &mut Edit, today: Date) {
         let is_kept = |line: &SupplierLine| {
             line.open_copies() > 0 || line.receipts.values().any(|(_, day)| today <= add_days(*day, KEPT_DAYS))
         };
-        let lines = self.lines().filter(|(.., line)| is_kept(line)).map(|(item, key, line)| {
-            let receipts = line.receipts.iter().map(|(delivery, receipt)| field(delivery, receipt));
-            stored(item, key, receipts.chain([field(CONTENT, line)]).collect())
-        });
-        lines.chain(self.wishes.iter().map(|(item, wish)| stored(*item, WISH, [field(CONTENT, wish)].into()))).collect()
+        let lines = self.lines().filter(|(.., line)| is_kept(line));
+        let lines = lines.map(|(item, form, line)| (format!("{item} {form}"), Entry::Line(line.clone())));
+        let wishes = self.wishes.iter().map(|(item, wish)| (format!("{item} {WISH}"), Entry::Wish(wish.clone())));
+        edit.put_all(&ENTRY, &lines.chain(wishes).collect());
     }
 
     fn lines(&self) -> impl Iterator<Item = (ItemId, &str, &SupplierLine)> {
@@ -157,15 +171,17 @@ mod tests {
     #[test]
     fn a_receipt_counts_once_and_can_be_undone() {
         let (item, day) = (ItemId(1), Date::new(2027, 1, 12).expect("a day"));
-        let mut book = OrderBook::default();
+        let (mut book, mut table) = (OrderBook::default(), Contents::default());
         for key in [1, 1, 2] {
             book.mark_ordered(Uuid::from_u128(key), "A", &[(item, 2)].into(), day);
         }
         for (delivery, copies, open) in [("a", 3, 1), ("a", 3, 1), ("a", 0, 4), ("b", 9, 0)] {
             book.set_receipt(delivery, item, copies, day);
-            book = OrderBook::from_stored(&book.to_stored(day));
+            table.edit_as(1, |edit| book.write(edit, day)).expect("room");
+            book = OrderBook::from_table(&table);
             assert_eq!(book.on_order(item), open);
         }
-        assert!(book.to_stored(add_days(day, KEPT_DAYS + 1)).is_empty());
+        table.edit_as(1, |edit| book.write(edit, add_days(day, KEPT_DAYS + 1))).expect("room");
+        assert!(table.is_empty());
     }
 }

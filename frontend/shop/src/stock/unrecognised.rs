@@ -1,17 +1,15 @@
 //! Delivered copies of unknown books, which wait until an administrator has entered them.
 //!
-//! They are the items of one object in the cart tier. Each keeps the key of its delivery and is received with it, so neither
+//! They are the records of one table. Each keeps the key of its delivery and is received with it, so neither
 //! a repeated form nor two people can book it twice.
 
 use crate::common::derived_key;
-use crate::common::shop_object::ShopObject;
-use crdt::Line;
 use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
-use tier_clients::objects::Objects;
+use store::{Edit, Fields, Kind, Record, Store, Table};
 
+const WAITING: Kind<WaitingCopies> = Kind::fields("");
 const BY: &str = "by";
 const LAST_BOOKED: &str = "last_booked";
-/// A field, because the counts of two concurrent repetitions would add up.
 const COPIES: &str = "copies";
 
 pub struct WaitingCopies {
@@ -37,57 +35,58 @@ impl WaitingCopies {
             derived_key(&self.delivery, &self.code)
         }
     }
+}
 
-    fn from_line(id: &str, line: &Line) -> Option<Self> {
+impl Record for WaitingCopies {
+    fn from_fields(id: &str, fields: &Fields) -> Option<Self> {
         let (code, delivery) = id.split_once(' ')?;
         Some(Self {
             delivery: delivery.parse().ok()?,
             code: code.into(),
-            copies: line.fields.get(COPIES)?.parse().ok()?,
-            last_booked: line.fields.get(LAST_BOOKED)?.parse().ok()?,
-            by: line.fields.get(BY)?.parse().ok()?,
+            copies: fields.get(COPIES)?.parse().ok()?,
+            last_booked: fields.get(LAST_BOOKED)?.parse().ok()?,
+            by: fields.get(BY)?.parse().ok()?,
         })
+    }
+
+    fn to_fields(&self) -> Fields {
+        let fields =
+            [(COPIES, self.copies.to_string()), (LAST_BOOKED, self.last_booked.to_string()), (BY, self.by.to_string())];
+        fields.map(|(name, text)| (name.into(), text)).into()
     }
 }
 
 pub struct UnrecognisedBooks {
-    object: ShopObject,
+    table: Table,
+    is_possible: bool,
 }
 
 impl UnrecognisedBooks {
-    pub(crate) fn new(objects: &Objects) -> Self {
-        Self { object: ShopObject::new(objects.clone(), "set-aside") }
+    pub(crate) fn new(store: &Store) -> Self {
+        Self { table: store.table("shop", "set-aside"), is_possible: !store.is_none() }
     }
 
     /// Whether the shop has cart replicas to store them.
-    pub fn is_possible(&self) -> bool {
-        self.object.is_possible()
+    pub const fn is_possible(&self) -> bool {
+        self.is_possible
     }
 
     pub async fn list(&self) -> Result<Vec<WaitingCopies>, Problem> {
-        Ok(self.object.lines().await?.iter().filter_map(|(id, line)| WaitingCopies::from_line(id, line)).collect())
+        Ok(self.table.read().await?.all(&WAITING).into_values().collect())
     }
 
     pub async fn add(&self, entries: &[WaitingCopies]) -> Result<(), Problem> {
-        let line = |entry: &WaitingCopies| Line {
-            fields: [
-                (COPIES.into(), entry.copies.to_string()),
-                (LAST_BOOKED.into(), entry.last_booked.to_string()),
-                (BY.into(), entry.by.to_string()),
-            ]
-            .into(),
-            ..Line::from_count(1)
-        };
-        self.object
-            .change(|lines| {
-                for entry in entries {
-                    lines.entry(entry.id()).or_insert_with(|| line(entry));
+        let add = |edit: &mut Edit| {
+            for entry in entries {
+                if !edit.has(&WAITING, &entry.id()) {
+                    edit.put(&WAITING, &entry.id(), entry);
                 }
-            })
-            .await
+            }
+        };
+        Ok(self.table.change(add).await?)
     }
 
     pub async fn remove(&self, id: &str) -> Result<(), Problem> {
-        self.object.change(|lines| drop(lines.remove(id))).await
+        Ok(self.table.change(|edit| drop(edit.remove(&WAITING, id))).await?)
     }
 }

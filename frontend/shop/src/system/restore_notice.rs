@@ -1,10 +1,9 @@
 //! The notice on Today that the shop went back to a backup, until an administrator dismisses it.
 //!
-//! The dismissal is in the object of the settings, for all frontends. A shop without cart replicas keeps it in a file.
+//! The dismissal is in the table of the settings, for all frontends. A shop without cart replicas keeps it in a file.
 
 use crate::common::change_record::ChangeRecord;
 use cluster::Restore;
-use crdt::CounterMap;
 use domain::note::Note;
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind};
@@ -12,8 +11,9 @@ use order_rules::tasks::DAY_MS;
 use settings::SettingsStore;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use tier_clients::objects::Author;
+use store::Kind;
 
+const DISMISSAL: Kind<()> = Kind::flag("");
 /// How long after a restore customers are told that their order may have been lost, in milliseconds.
 const CUSTOMER_NOTICE_MS: u64 = 90 * DAY_MS;
 
@@ -79,7 +79,7 @@ impl RestoreNotice {
     fn is_dismissed(&self, restore: Restore) -> Option<bool> {
         let item = dismissal_name(restore);
         let has_file = self.folder.as_ref().map(|folder| folder.join(&item).exists());
-        has_file.or_else(|| self.settings.inspect(|map| Some(map.count(&item) > 0)))
+        has_file.or_else(|| Some(self.settings.contents()?.has(&DISMISSAL, &item)))
     }
 
     /// Takes it off Today.
@@ -98,8 +98,7 @@ impl RestoreNotice {
                 .await
                 .map_err(|error| problem.because(cluster::path_error(file, &error).to_string()))?;
         } else {
-            let add = |map: &mut CounterMap, author: Author| map.add(author.actor, &item, 1).map(drop);
-            self.settings.edit(add).await?;
+            self.settings.change(|edit| edit.put(&DISMISSAL, &item, &())).await?;
         }
         self.changes.record(by, Note::RestoreDismissed).await;
         Ok(())

@@ -30,7 +30,26 @@ impl Replica {
     }
 }
 
+pub(crate) fn merged<'a>(states: impl IntoIterator<Item = &'a Held>) -> Held {
+    let mut merged = Held::new();
+    for (key, object) in states.into_iter().flatten() {
+        merged.entry(key.clone()).or_insert_with(|| object.clone()).merge(object).expect("of one type");
+    }
+    merged
+}
+
 impl World {
+    /// Returns the objects as all cart replicas together know them.
+    pub(crate) fn all_objects(&self) -> Held {
+        merged(self.objects.lock().expect("no panic").values())
+    }
+
+    /// Replaces the objects of all cart replicas.
+    pub(crate) fn set_objects(&self, held: &Held) {
+        let replicas = ["cartA", "cartB", "cartC"].map(|name| (name.to_owned(), held.clone()));
+        *self.objects.lock().expect("no panic") = replicas.into();
+    }
+
     /// Returns a cart replica's copy of an object.
     pub(crate) fn object(&self, replica: &str, key: &Key) -> Option<Object> {
         self.objects.lock().expect("no panic").get(replica)?.get(key).cloned()
@@ -38,15 +57,11 @@ impl World {
 
     /// Returns the number of objects that have an account or a reference to one, as all cart replicas together know them.
     pub(crate) fn account_objects(&self) -> usize {
-        let mut merged = Held::new();
-        for (key, object) in self.objects.lock().expect("no panic").values().flatten() {
-            merged.entry(key.clone()).or_insert_with(|| object.clone()).merge(object).expect("of one type");
-        }
         let has_address = |object: &&Object| match object.content() {
             Content::Counters { items } => items.values().any(|line| line.fields.contains_key("email")),
             Content::Elements { .. } => false,
         };
-        merged.values().filter(has_address).count()
+        self.all_objects().values().filter(has_address).count()
     }
 
     /// Removes the references to accounts, as in shops of the first release.

@@ -97,7 +97,7 @@ impl Carts {
 fn named(cart: Cart) -> Result<Vec<InCart>, CartError> {
     let named = cart.lines.into_iter().map(|line| {
         let book = line.book.ok_or_else(|| {
-            let message = "The catalog does not answer at the moment; try again in a moment.";
+            let message = "The catalog is temporarily unavailable. Try again in a moment.";
             CartError::Book(Problem::definite(503, ProblemKind::CatalogUnavailable, message))
         })?;
         let price = Money::from_cents(book.price_cents.into()).unwrap_or_default();

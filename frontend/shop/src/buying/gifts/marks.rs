@@ -1,32 +1,27 @@
 //! Marks on gift lists: which copies givers have bought elsewhere, without an order in this shop.
 //!
-//! The marks of a list are a separate object of the cart tier, named by a keyed hash of the list's id. So they do not change
-//! the list, and its id alone does not lead to them. Each item is one giver of one copy of one line. The giver is stored as a
+//! The marks of a list are a separate table in the cart tier, named by a keyed hash of the list's id. So they do not change
+//! the list, and its id alone does not lead to them. Each record is one giver of one copy of one line. The giver is stored as a
 //! hash, because a guest's own id opens their cart. If several givers want the same copy, one gets it: see `claim.rs`.
 
 use super::Gift;
-use crate::common::claim::{self, Attempt, ClaimStep};
-use crdt::{CounterMap, EditError, Line, Object};
+use crate::common::claim::{self, ATTEMPT, Attempt, ClaimStep};
 use domain::Buyer;
 use lists::ListError;
-use lists::edit::{Item, ListEditError};
-use public_api::v1::LIST_LIMITS;
+use lists::edit::Item;
 use serve::clock;
 use std::time::Duration;
-use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use store::{Contents, Edit, ObjectsError, Store, StoreError, Table};
 use uuid::Uuid;
-use wire::cart::Key;
 
 /// Maximum reads of the marks while other givers claim the same copy.
 const MAX_READS: usize = 20;
 /// The pause between two reads.
 const READ_PAUSE: Duration = Duration::from_millis(25);
-const CREATED: &str = "created";
-const SURE: &str = "sure";
 
 /// The marks of all gift lists.
 pub struct Marks {
-    objects: Objects,
+    store: Store,
     name_key: [u8; 32],
 }
 
@@ -51,26 +46,19 @@ struct GiftCopy {
 }
 
 impl GiftCopy {
-    /// Returns the name of this giver's item.
+    /// Returns the key of this giver's record.
     fn name(self, giver: Uuid) -> String {
         format!("{}/{}/{giver}", self.line, self.copy)
     }
 }
 
-impl Mark {
-    fn read(name: &str, line: &Line) -> Option<Self> {
-        let mut parts = name.split('/');
-        let place = GiftCopy { line: parts.next()?.parse().ok()?, copy: parts.next()?.parse().ok()? };
-        let created_ms = line.fields.get(CREATED)?.parse().ok()?;
-        let by = Attempt { id: parts.next()?.parse().ok()?, created_ms, sure: line.fields.contains_key(SURE) };
-        Some(Self { place, by })
-    }
-}
-
 impl Marked {
-    fn from_object(object: Option<&Object>) -> Self {
-        let Some(Object::Counters(map)) = object else { return Self::default() };
-        let mut marks: Vec<Mark> = map.lines().iter().filter_map(|(name, line)| Mark::read(name, line)).collect();
+    fn from_table(table: &Contents) -> Self {
+        let mark = |(key, by): (String, Attempt)| {
+            let mut parts = key.split('/');
+            Some(Mark { place: GiftCopy { line: parts.next()?.parse().ok()?, copy: parts.next()?.parse().ok()? }, by })
+        };
+        let mut marks: Vec<Mark> = table.all(&ATTEMPT).into_iter().filter_map(mark).collect();
         marks.sort_by_key(|mark| mark.by.rank());
         Self(marks)
     }
@@ -98,13 +86,13 @@ impl Marked {
 }
 
 impl Marks {
-    /// Creates the marks of the cluster with this token, stored in `objects`.
-    pub(crate) fn new(objects: Objects, token: &str) -> Self {
-        Self { objects, name_key: blake3::derive_key("bookend frontend gift marks v1", token.as_bytes()) }
+    /// Creates the marks of the cluster with this token.
+    pub(crate) fn new(store: &Store, token: &str) -> Self {
+        Self { store: store.clone(), name_key: blake3::derive_key("bookend frontend gift marks v1", token.as_bytes()) }
     }
 
     pub async fn load(&self, list: Uuid) -> Result<Marked, ObjectsError> {
-        Ok(Marked::from_object(self.objects.read(&self.key(list)).await?.as_ref()))
+        Ok(Marked::from_table(&self.table(list).read().await?))
     }
 
     /// Returns whether this giver has marked a copy of this gift.
@@ -129,7 +117,7 @@ impl Marks {
     async fn claim(&self, gift: &Gift, giver: Uuid) -> Result<Option<Marked>, ListError> {
         let line = line_id(&gift.item);
         for _ in 0..MAX_READS {
-            let marked = Marked::from_object(self.objects.certain(&self.key(gift.list)).await?.as_ref());
+            let marked = Marked::from_table(&self.table(gift.list).certain().await?);
             let Some(place) = marked.place(line, gift.requested, giver) else { return Ok(None) };
             let name = place.name(giver);
             match claim::next(&marked.attempts(place), giver, clock::now_ms()) {
@@ -138,30 +126,12 @@ impl Marks {
                 ClaimStep::Taken => (),
                 ClaimStep::Wait => tokio::time::sleep(READ_PAUSE).await,
                 ClaimStep::Write => {
-                    let write = |map: &mut CounterMap, Author { actor, stamp }| {
-                        map.add(actor, &name, 1)?;
-                        map.set(actor, &name, CREATED, &stamp.to_string(), stamp).map(drop)
-                    };
-                    self.change(gift.list, write).await?;
+                    let attempt = Attempt { id: giver, created_ms: clock::now_ms(), sure: false };
+                    self.change(gift.list, |edit| edit.put(&ATTEMPT, &name, &attempt)).await?;
                 }
-                ClaimStep::Confirm => {
-                    let confirm = |map: &mut CounterMap, Author { actor, stamp }| {
-                        match map.set(actor, &name, SURE, "1", stamp) {
-                            // Another giver has removed the attempt as abandoned. The next read shows it.
-                            Ok(_) | Err(EditError::NotThere) => Ok(()),
-                            Err(error) => Err(error),
-                        }
-                    };
-                    self.change(gift.list, confirm).await?;
-                }
+                ClaimStep::Confirm => self.change(gift.list, |edit| claim::confirm(edit, &name)).await?,
                 ClaimStep::Remove(id) => {
-                    let remove = |map: &mut CounterMap, author: Author| {
-                        let name = place.name(id);
-                        // The attempt may have become final since.
-                        let stays = id != giver && map.field(&name, SURE).is_some();
-                        if stays { Ok(()) } else { map.remove(author.actor, &name).map(drop) }
-                    };
-                    self.change(gift.list, remove).await?;
+                    self.change(gift.list, |edit| claim::remove(edit, &place.name(id), giver)).await?;
                 }
             }
         }
@@ -175,32 +145,24 @@ impl Marks {
 
     async fn remove(&self, gift: &Gift, giver: &Buyer, which: impl Fn(&Mark) -> bool) -> Result<(), ListError> {
         let (line, giver) = (line_id(&gift.item), self.giver(gift.list, giver));
-        let remove = |map: &mut CounterMap, author: Author| {
-            let marked = Marked::from_object(Some(&Object::Counters(map.clone())));
-            let mut own = marked.of_line(line).filter(|mark| mark.by.id == giver && which(mark));
-            own.try_for_each(|mark| map.remove(author.actor, &mark.place.name(giver)).map(drop))
+        let remove = |edit: &mut Edit| {
+            for mark in Marked::from_table(edit).of_line(line).filter(|mark| mark.by.id == giver && which(mark)) {
+                edit.remove(&ATTEMPT, &mark.place.name(giver));
+            }
         };
         self.change(gift.list, remove).await
     }
 
-    /// Changes the marks of a list at a quorum.
-    async fn change(
-        &self,
-        list: Uuid,
-        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
-    ) -> Result<(), ListError> {
-        let edit = |object: &mut Object, author: Author| {
-            edit(counters(object)?, author).map_err(ListEditError::from)?;
-            object.fits(&LIST_LIMITS).map_err(|error| ListError::Wrong(error.to_string()))
-        };
-        let changed = self.objects.change(&self.key(list), empty_map, edit).await?;
-        if changed.quorum { Ok(()) } else { Err(ObjectsError::Uncertain.into()) }
+    async fn change(&self, list: Uuid, change: impl FnOnce(&mut Edit)) -> Result<(), ListError> {
+        self.table(list).change(change).await.map_err(|error| match error {
+            StoreError::Objects(error) => error.into(),
+            StoreError::NoQuorum => ObjectsError::Uncertain.into(),
+            StoreError::TooLarge(limit) => ListError::Wrong(limit),
+        })
     }
 
-    fn key(&self, list: Uuid) -> Key {
-        // A kind and 64 hexadecimal digits always form a valid key.
-        Key::from_parts("gift", blake3::keyed_hash(&self.name_key, list.as_bytes()))
-            .unwrap_or_else(|_| unreachable!("a hash is short and visible"))
+    fn table(&self, list: Uuid) -> Table {
+        self.store.table("gift", blake3::keyed_hash(&self.name_key, list.as_bytes())).with_quorum()
     }
 
     /// Returns the giver's id on this list. It is different on each list.
@@ -247,17 +209,14 @@ mod tests {
 
     #[test]
     fn a_mark_is_read_as_it_was_written_and_other_items_are_ignored() {
-        let (mut map, actor) = (CounterMap::new(), crdt::Actor::from_bits(1));
-        let name = GiftCopy { line: LINE, copy: 2 }.name(Uuid::from_u128(7));
-        for item in [name.as_str(), "1/2", "x/2/y", &format!("{LINE}/x/{LINE}")] {
-            map.add(actor, item, 1).expect("an edit");
-            map.set(actor, item, CREATED, "5", 5).expect("it is there");
-        }
-        let read = |map: &CounterMap| Marked::from_object(Some(&Object::Counters(map.clone()))).0;
+        let (mut table, place) = (Contents::default(), GiftCopy { line: LINE, copy: 2 });
         let by = Attempt { id: Uuid::from_u128(7), created_ms: 5, sure: false };
-        assert_eq!(read(&map), [Mark { place: GiftCopy { line: LINE, copy: 2 }, by }]);
-        map.set(actor, &name, SURE, "1", 6).expect("it is there");
-        assert!(read(&map)[0].by.sure);
+        for key in [&place.name(by.id), "1/2", "x/2/y", &format!("{LINE}/x/{LINE}")] {
+            table.edit_as(1, |edit| edit.put(&ATTEMPT, key, &by)).expect("room");
+        }
+        assert_eq!(Marked::from_table(&table).0, [Mark { place, by }]);
+        table.edit_as(1, |edit| claim::confirm(edit, &place.name(by.id))).expect("room");
+        assert!(Marked::from_table(&table).0[0].by.sure);
     }
 
     #[test]
@@ -265,6 +224,6 @@ mod tests {
         let words = |text: &str| line_id(&Item::Words(text.into()));
         assert_ne!(words("A red kite"), words("A red kite."));
         let long = GiftCopy { line: words(&"é".repeat(120)), copy: u64::MAX }.name(LINE);
-        assert!(long.len() <= LIST_LIMITS.name, "{long}");
+        assert!(long.len() <= public_api::v1::LIST_LIMITS.name, "{long}");
     }
 }

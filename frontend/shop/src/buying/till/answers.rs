@@ -4,7 +4,7 @@
 //! earlier can't skip a doubt that has come up since.
 
 use super::facts::{Books, History};
-use super::store::{Mark, Question, StockChange, Ticket};
+use super::records::{Mark, Question, StockChange, Ticket};
 use super::{TIME_LIMIT, Till, quantity};
 use crate::buying::checkout::PurchaseError;
 use crate::buying::counter::HandOverError;
@@ -109,7 +109,7 @@ impl Till {
             open.push(OpenQuestion { line, doubt, is_begun: question.step.is_some(), books: books.collect() });
         }
         if !settled.is_empty() {
-            self.store.change(|state| settled.iter().for_each(|key| drop(state.questions.remove(*key)))).await?;
+            self.records.change(|state| settled.iter().for_each(|key| drop(state.questions.remove(*key)))).await?;
         }
         Ok(open)
     }
@@ -136,7 +136,7 @@ impl Till {
         answers: &[(String, Answer)],
         by: &OperatorName,
     ) -> Result<Vec<Result<AnswerOutcome, Problem>>, Problem> {
-        let mut stored = self.store.certain_state().await?.questions;
+        let mut stored = self.records.certain_state().await?.questions;
         let (history, mut books) =
             self.load(&answers.iter().filter_map(|(key, _)| stored.get(key)).collect::<Vec<_>>()).await?;
         let began = Instant::now();
@@ -162,8 +162,8 @@ impl Till {
             }
         }
         // The marks come first, so that no import finds a line new in between.
-        self.store.mark(closed.iter().filter_map(|(ticket, mark)| Some((ticket.clone(), (*mark)?)))).await?;
-        self.store
+        self.records.mark(closed.iter().filter_map(|(ticket, mark)| Some((ticket.clone(), (*mark)?)))).await?;
+        self.records
             .change(|state| closed.iter().for_each(|(ticket, _)| drop(state.questions.remove(&ticket.key))))
             .await?;
         Ok(outcomes)
@@ -232,7 +232,7 @@ impl Till {
         let mark = Mark::Matched(twin.order, twin.item, copies);
         *case.books.facts.matched.entry((twin.order, twin.item)).or_default() += copies;
         if copies < case.line.copies {
-            self.store.mark([(case.ticket, mark)]).await?;
+            self.records.mark([(case.ticket, mark)]).await?;
             return Ok(AnswerOutcome::StillOpen);
         }
         case.close(Some(mark));
@@ -335,6 +335,6 @@ impl Till {
 
     /// Changes the stored question, if it is still open.
     async fn edit(&self, case: &Case<'_>, edit: impl FnOnce(&mut Question)) -> Result<(), Problem> {
-        self.store.change(|state| state.questions.get_mut(&case.line.key).map_or((), edit)).await
+        self.records.change(|state| state.questions.get_mut(&case.line.key).map_or((), edit)).await
     }
 }

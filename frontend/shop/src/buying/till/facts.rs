@@ -1,6 +1,6 @@
 //! Loads what is needed to judge some lines: first what has become of them, and then the books of those that are new.
 
-use super::store::{Marks, day_of};
+use super::records::{Marks, day_of};
 use super::{CONCURRENCY, Till};
 use crate::books::browse::Book;
 use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};
@@ -57,7 +57,7 @@ impl Till {
             days.iter().flat_map(|day| (-margin..=margin).map(|offset| add_days(*day, offset))).collect()
         };
         // Another line may be matched with the same order.
-        let marks = self.store.marks(around(i32::from(LATE_DAYS) + 1)).await?;
+        let marks = self.records.marks(around(i32::from(LATE_DAYS) + 1)).await?;
         let open = lines.iter().filter(|line| marks.open_copies(line) > 0);
         let till_sales =
             self.sales(&open.map(|line| marks.ticket(&line.key)).collect::<Vec<_>>()).await?.into_keys().collect();

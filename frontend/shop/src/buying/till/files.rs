@@ -42,7 +42,8 @@ pub struct SalesFile {
 
 impl Till {
     pub async fn read(&self, table: &SalesTable, choices: FileChoices) -> Result<Result<SalesFile, Unclear>, Problem> {
-        let layouts = self.store.certain_state().await?.layouts;
+        let state = self.records.certain_state().await?;
+        let layouts = state.layouts();
         let remembered = || layouts.iter().map(|layout| &layout.columns).find(|columns| table.fits(columns)).cloned();
         let columns = choices.columns.or_else(remembered).or_else(|| table.square_columns());
         let Some(columns) = columns.filter(|columns| table.fits(columns)) else { return Ok(Err(Unclear::Columns)) };

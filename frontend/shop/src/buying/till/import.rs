@@ -3,7 +3,7 @@
 //! A long file takes several requests. Each says where the next one begins. The file itself is not stored.
 
 use super::facts::{Books, History};
-use super::store::{Batch, Layout, MAX_QUESTIONS, Mark, Ticket, TillState};
+use super::records::{Batch, Layout, MAX_QUESTIONS, Mark, Ticket, TillState};
 use super::{CONCURRENT_SALES, PART_LINES, SalesFile, TIME_LIMIT, Till};
 use domain::till::TillLine;
 use domain::{ItemId, OperatorName, Problem};
@@ -81,7 +81,7 @@ impl Till {
     }
 
     async fn plan(&self, lines: &[TillLine], begin_ms: u64) -> Result<Plan, Problem> {
-        let questions = self.store.certain_state().await?.questions;
+        let questions = self.records.certain_state().await?.questions;
         let mut new: Vec<&TillLine> = lines.iter().filter(|line| line.until_ms >= begin_ms).collect();
         let history = self.history(&new).await?;
         let is_new =
@@ -135,7 +135,12 @@ impl Till {
             Box::pin(self.undo(interrupted, by)).await?;
             plan = self.plan(lines, begin_ms).await?;
         }
-        let layout = Layout { columns: file.columns.clone(), date_order: file.usual_date_order, begin_ms };
+        let layout = Layout {
+            columns: file.columns.clone(),
+            date_order: file.usual_date_order,
+            begin_ms,
+            used_ms: clock::now_ms(),
+        };
         self.begin_part(lines, &plan, layout).await?;
 
         plan.outcomes = self.sell_lines(lines, &plan, by).await;
@@ -151,7 +156,7 @@ impl Till {
                 last.batch = last.batch.map(|batch| Batch { is_open: false, ..batch });
                 last.is_unfinished = false;
             };
-            self.store.change(end).await?;
+            self.records.change(end).await?;
             self.finish_sales().await;
         }
         Ok(ImportPart { outcomes: plan.outcomes, next })
@@ -175,9 +180,9 @@ impl Till {
                 last.batch = batch;
             }
         };
-        self.store.change(begin).await?;
+        self.records.change(begin).await?;
         match batch {
-            Some(batch) => self.store.add_to_batch(batch.at_ms, &tickets).await,
+            Some(batch) => self.records.add_to_batch(batch.at_ms, &tickets).await,
             None => Ok(()),
         }
     }
@@ -213,7 +218,7 @@ impl Till {
                 LineOutcome::Sale(_) | LineOutcome::Postponed | LineOutcome::Known | LineOutcome::Early => (),
             }
         }
-        self.store.mark(marks).await?;
-        self.store.ask(questions).await
+        self.records.mark(marks).await?;
+        self.records.ask(questions).await
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! A line is marked before its sale is taken back, and again afterwards. So the next import can finish an undo that was interrupted.
 
-use super::store::{Batch, LastImport, Mark, Marks, Ticket, TillState, day_of};
+use super::records::{Batch, LastImport, Mark, Marks, Ticket, TillState, day_of};
 use super::{CONCURRENT_SALES, PART_LINES, TIME_LIMIT, Till};
 use domain::order::Order;
 use domain::till::TillLine;
@@ -32,7 +32,7 @@ impl Till {
         let tickets = &tickets[..tickets.len().min(PART_LINES)];
         let states = self.undoings(tickets).await?;
         let due = |(ticket, state): (&Ticket, &Undoing)| matches!(state, Undoing::Due(_)).then(|| ticket.clone());
-        self.store.mark(tickets.iter().zip(&states).filter_map(due).map(|ticket| (ticket, Mark::Undoing))).await?;
+        self.records.mark(tickets.iter().zip(&states).filter_map(due).map(|ticket| (ticket, Mark::Undoing))).await?;
 
         let began = Instant::now();
         let take_back = async |state: &Undoing| match state {
@@ -44,13 +44,13 @@ impl Till {
 
         let undone: Vec<Ticket> = tickets.iter().zip(&states).take(done).filter_map(due).collect();
         let kept = states.iter().take(done).filter(|state| matches!(state, Undoing::Kept)).count();
-        self.store.change(|state| undone.iter().for_each(|ticket| drop(state.questions.remove(&ticket.key)))).await?;
-        self.store.mark(undone.into_iter().map(|ticket| (ticket, Mark::Undone))).await?;
+        self.records.change(|state| undone.iter().for_each(|ticket| drop(state.questions.remove(&ticket.key)))).await?;
+        self.records.mark(undone.into_iter().map(|ticket| (ticket, Mark::Undone))).await?;
         Ok(UndoPart { done, kept })
     }
 
     async fn undoings(&self, tickets: &[Ticket]) -> Result<Vec<Undoing>, Problem> {
-        let marks = self.store.marks(tickets.iter().filter_map(|ticket| day_of(&ticket.key)).collect()).await?;
+        let marks = self.records.marks(tickets.iter().filter_map(|ticket| day_of(&ticket.key)).collect()).await?;
         let mut orders = self.sales(tickets).await?;
         let sales: Vec<_> = tickets.iter().map(|ticket| orders.remove(&self.order_id(ticket)).map(Box::new)).collect();
         let items: Vec<ItemId> = sales.iter().flatten().flat_map(|order| &order.lines).map(|line| line.item).collect();
@@ -74,10 +74,10 @@ impl Till {
         by: &OperatorName,
     ) -> Result<Option<(UndoPart, usize)>, Problem> {
         let own = |state: &TillState| state.last_import?.batch.filter(|batch| batch.at_ms == batch_ms);
-        if own(&self.store.certain_state().await?).is_none() {
+        if own(&self.records.certain_state().await?).is_none() {
             return Ok(None);
         }
-        let tickets = self.store.batch(batch_ms).await?;
+        let tickets = self.records.batch(batch_ms).await?;
         let part = self.undo(tickets.get(start..).unwrap_or_default(), by).await?;
         if start.saturating_add(part.done) >= tickets.len() {
             let forget = |state: &mut TillState| {
@@ -85,7 +85,7 @@ impl Till {
                     |batch: Batch| LastImport { newest_line_ms: batch.earlier_line_ms, ..LastImport::default() };
                 state.last_import = own(state).map(before).or(state.last_import);
             };
-            self.store.change(forget).await?;
+            self.records.change(forget).await?;
         }
         Ok(Some((part, tickets.len())))
     }
@@ -94,7 +94,7 @@ impl Till {
     pub async fn reopen(&self, lines: Vec<(Ticket, TillLine)>, by: &OperatorName) -> Result<UndoPart, Problem> {
         let (tickets, lines): (Vec<Ticket>, Vec<TillLine>) = lines.into_iter().unzip();
         let part = self.undo(&tickets, by).await?;
-        self.store.ask(lines.into_iter().take(part.done)).await?;
+        self.records.ask(lines.into_iter().take(part.done)).await?;
         Ok(part)
     }
 }

@@ -1,50 +1,51 @@
 //! Where the account of an e-mail address is stored.
 //!
-//! An account is stored in an object that is named after the address as the member typed it at sign-up. The object that is
+//! An account is stored in a table that is named after the address as the member typed it at sign-up. The table that is
 //! named after the address's [comparison form](super::spelling) has the account itself, or a *reference* to it: a record with
 //! the account's id and address, but without a password. So an account is found under every spelling, and an address has one
 //! account.
 //!
-//! Frontends of the first release name objects after the typed address, and treat a reference as an account without a password.
+//! Frontends of the first release name tables after the typed address, and treat a reference as an account without a password.
 //! They can run beside newer ones: no address gets two accounts, and no member is locked out. The accounts that they create
 //! have no references; [`Directory::add_references`] adds them.
 
-use super::record::{self, Record};
+use super::record::{self, RECORD, Record};
 use super::spelling::comparison_form;
-use super::{AccountError, LOOK_PAUSE, key};
+use super::{AccountError, LOOK_PAUSE};
 use crate::common::claim;
-use crdt::{CounterMap, EditError, Object};
 use domain::account::Email;
 use serve::clock;
 use std::time::Duration;
-use tier_clients::objects::{Author, Listing, Objects, ObjectsError, counters, empty_map};
+use store::{Contents, Kind, ObjectsError, Store, StoreError, Table};
 use uuid::Uuid;
 use wire::cart::Key;
 
-/// Maximum reads of an object while other visitors sign up with the same address.
+/// Maximum reads of a table while other visitors sign up with the same address.
 const MAX_LOOKS: usize = 20;
 /// The pause before the list of accounts is requested again after a failure.
 const RETRY_PAUSE: Duration = Duration::from_secs(5);
 /// The pause before the second search for accounts without references. By then a rolling update is over, and no older frontend
 /// creates more of them.
 const UPDATE_TIME: Duration = Duration::from_hours(1);
-/// The object that records that all references exist.
-const REFERENCES_DONE: (&str, &str) = ("upkeep", "account-references");
+/// Records that all references exist.
+const DONE: Kind<()> = Kind::flag("done");
+/// The group of the tables of accounts.
+const GROUP: &str = "account";
 
-/// The name of an account's object.
+/// The name of an account's table.
 pub(super) type Name = [u8; 32];
 
 /// Finds accounts by e-mail address. Clones share everything.
 #[derive(Clone)]
 pub(super) struct Directory {
-    objects: Objects,
+    store: Store,
     names: [u8; 32],
 }
 
 impl Directory {
-    /// Creates the directory of the accounts in these objects. `names` is the key of the hash that names them.
-    pub(super) fn new(objects: Objects, names: [u8; 32]) -> Self {
-        Self { objects, names }
+    /// Creates the directory of the accounts in this store. `names` is the key of the hash that names them.
+    pub(super) fn new(store: Store, names: [u8; 32]) -> Self {
+        Self { store, names }
     }
 
     /// Returns the name that all spellings of an address share.
@@ -60,7 +61,7 @@ impl Directory {
         blake3::keyed_hash(&self.names, address.as_bytes()).into()
     }
 
-    /// Returns the account of an address and the name of its object. An account that was created with exactly this spelling
+    /// Returns the account of an address and the name of its table. An account that was created with exactly this spelling
     /// comes first, because the first release allowed an account for each spelling.
     pub(super) async fn find(&self, email: &Email) -> Result<Option<(Name, Record)>, AccountError> {
         let (typed, common) = (self.name_as_typed(email), self.common_name(email));
@@ -69,28 +70,33 @@ impl Directory {
             locations.extend(self.locations(common).await?);
         }
         let home = locations.iter().find(|(at, to)| at == to).or(locations.first()).map_or(typed, |(_, to)| *to);
-        // Always read the object, even if it was read before: the number of reads must not reveal whether there is an account.
-        Ok(self.account_in(home, self.see(home).await?.as_ref()).map(|account| (home, account)))
+        // Always read the table, even if it was read before: the number of reads must not reveal whether there is an account.
+        Ok(self.account_at(home).await?.map(|account| (home, account)))
     }
 
-    /// Returns, for each account and reference in an object, the name of this object and that of the account's object.
+    /// Returns, for each account and reference in a table, the name of this table and that of the account's table.
     async fn locations(&self, name: Name) -> Result<Vec<(Name, Name)>, AccountError> {
-        let object = self.see(name).await?;
-        let accounts = record::accounts(object.as_ref());
+        let accounts = record::accounts(&self.see(name).await?);
         Ok(accounts.iter().map(|account| (name, self.name_as_typed(&account.email))).collect())
     }
 
-    /// Returns the account that is stored in the object with this name. References do not count.
-    pub(super) fn account_in(&self, name: Name, object: Option<&Object>) -> Option<Record> {
-        record::accounts(object).into_iter().find(|account| self.name_as_typed(&account.email) == name)
+    /// Returns the account that is stored in the table with this name. References do not count.
+    pub(super) fn account_in(&self, name: Name, table: &Contents) -> Option<Record> {
+        record::accounts(table).into_iter().find(|account| self.name_as_typed(&account.email) == name)
     }
 
-    /// Returns the account that is stored under this key. References do not count.
-    pub(super) fn account_at(&self, at: &Key, object: Option<&Object>) -> Option<Record> {
-        record::accounts(object).into_iter().find(|account| key(self.name_as_typed(&account.email)) == *at)
+    /// Reads the account that is stored under this name. References do not count.
+    pub(super) async fn account_at(&self, name: Name) -> Result<Option<Record>, AccountError> {
+        Ok(self.account_in(name, &self.see(name).await?))
     }
 
-    /// Stores a new account, unless its address has one. Returns the name of its object.
+    /// Returns a page of the names of all tables, and the key after which the next page begins.
+    pub(super) async fn names(&self, after: Option<&Key>) -> Result<(Vec<Name>, Option<Key>), AccountError> {
+        let (names, next) = self.store.names(GROUP, after).await?;
+        Ok((names.iter().filter_map(|name| Some(blake3::Hash::from_hex(name).ok()?.into())).collect(), next))
+    }
+
+    /// Stores a new account, unless its address has one. Returns the name of its table.
     pub(super) async fn add(&self, mine: &Record) -> Result<Name, AccountError> {
         let home = self.name_as_typed(&mine.email);
         let claimed = match self.claim(home, mine).await {
@@ -134,27 +140,26 @@ impl Directory {
     }
 
     async fn withdraw(&self, name: Name, id: Uuid) -> Result<(), AccountError> {
-        self.change(name, |map, author| record::remove(map, author.actor, id, id)).await
+        Ok(self.table(name).change(|edit| record::remove(edit, id, id)).await?)
     }
 
     async fn claim(&self, name: Name, mine: &Record) -> Result<(), AccountError> {
         for _ in 0..MAX_LOOKS {
-            let seen = record::attempts(self.see(name).await?.as_ref());
+            let seen = record::attempts(&self.see(name).await?);
             match claim::next(&seen, mine.id, clock::now_ms()) {
                 claim::ClaimStep::Done => return Ok(()),
                 claim::ClaimStep::Taken => return Err(AccountError::Taken),
                 claim::ClaimStep::Wait => tokio::time::sleep(LOOK_PAUSE).await,
                 claim::ClaimStep::Write => {
                     // An attempt that is not sure is no account, so a failure here has no effect.
-                    let write = |map: &mut _, Author { actor, stamp }| record::write(map, actor, stamp, mine);
-                    self.change(name, write).await.map_err(|error| match error {
-                        AccountError::Objects(ObjectsError::Full) => ObjectsError::Full,
+                    self.table(name).put(&RECORD, &mine.id.to_string(), mine).await.map_err(|error| match error {
+                        StoreError::Objects(ObjectsError::Full) => ObjectsError::Full,
                         _ => ObjectsError::Unreachable,
                     })?;
                 }
                 claim::ClaimStep::Remove(id) => {
-                    let remove = |map: &mut _, author: Author| record::remove(map, author.actor, id, mine.id);
-                    self.change(name, remove).await.map_err(|_| ObjectsError::Unreachable)?;
+                    let removed = self.table(name).change(|edit| record::remove(edit, id, mine.id)).await;
+                    removed.map_err(|_| ObjectsError::Unreachable)?;
                 }
                 claim::ClaimStep::Confirm => return self.confirm(name, mine).await,
             }
@@ -164,43 +169,27 @@ impl Directory {
 
     /// Marks the attempt as sure. From here on it may be the account, even if this returns an error.
     async fn confirm(&self, name: Name, mine: &Record) -> Result<(), AccountError> {
-        let confirm = |map: &mut _, Author { actor, stamp }| record::confirm(map, actor, stamp, mine.id);
-        self.change(name, confirm).await?;
+        self.table(name).change(|edit| claim::confirm(edit, &mine.id.to_string())).await?;
         let seen = self.see(name).await.map_err(|_| AccountError::Unsure)?;
-        match claim::next(&record::attempts(seen.as_ref()), mine.id, clock::now_ms()) {
+        match claim::next(&record::attempts(&seen), mine.id, clock::now_ms()) {
             claim::ClaimStep::Done => Ok(()),
             claim::ClaimStep::Taken | claim::ClaimStep::Remove(_) => Err(AccountError::Taken),
             claim::ClaimStep::Write | claim::ClaimStep::Confirm | claim::ClaimStep::Wait => Err(AccountError::Busy),
         }
     }
 
-    /// Returns an account's object as a quorum knows it.
-    pub(super) async fn see(&self, name: Name) -> Result<Option<Object>, AccountError> {
-        Ok(self.objects.certain(&key(name)).await?)
+    /// Returns an account's table as a quorum knows it.
+    pub(super) async fn see(&self, name: Name) -> Result<Contents, AccountError> {
+        Ok(self.table(name).certain().await?)
     }
 
-    /// Changes an account's object at a quorum.
-    pub(super) async fn change(
-        &self,
-        name: Name,
-        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
-    ) -> Result<(), AccountError> {
-        self.change_key(&key(name), edit).await
-    }
-
-    async fn change_key(
-        &self,
-        key: &Key,
-        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
-    ) -> Result<(), AccountError> {
-        let edit = |object: &mut Object, author: Author| Ok::<_, AccountError>(edit(counters(object)?, author)?);
-        let changed = self.objects.change(key, empty_map, edit).await?;
-        if changed.quorum { Ok(()) } else { Err(AccountError::Unsure) }
+    pub(super) fn table(&self, name: Name) -> Table {
+        self.store.table(GROUP, blake3::Hash::from_bytes(name)).with_quorum()
     }
 
     /// Adds the references that accounts of the first release lack. Ends when all exist, and records that in the cart tier.
     pub(super) async fn add_references(self) {
-        let Ok(done) = Key::from_parts(REFERENCES_DONE.0, REFERENCES_DONE.1) else { return };
+        let done = self.store.table("upkeep", "account-references").with_quorum();
         for pause in [Duration::ZERO, UPDATE_TIME] {
             tokio::time::sleep(pause).await;
             let mut after = None;
@@ -216,33 +205,33 @@ impl Directory {
                 }
             }
         }
-        if let Err(error) = self.change_key(&done, |map, author| map.add(author.actor, "done", 1).map(drop)).await {
+        if let Err(error) = done.put(&DONE, "", &()).await {
             tracing::debug!(%error, "the search for accounts without references could not be marked as done");
         }
     }
 
     /// Adds the references of one page of accounts. Returns the key after which the next page begins; `None` if nothing is
     /// left.
-    async fn add_references_after(&self, done: &Key, after: Option<&Key>) -> Result<Option<Key>, AccountError> {
-        if self.objects.certain(done).await?.is_some() {
+    async fn add_references_after(&self, done: &Table, after: Option<&Key>) -> Result<Option<Key>, AccountError> {
+        if done.certain().await?.exists() {
             return Ok(None);
         }
-        let page = self.objects.list(Listing::Kind("account"), after).await?;
-        for key in &page.keys {
-            let Some(account) = self.account_at(key, self.objects.certain(key).await?.as_ref()) else { continue };
-            self.add_reference(key, &account).await?;
+        let (names, next) = self.names(after).await?;
+        for name in names {
+            let Some(account) = self.account_at(name).await? else { continue };
+            self.add_reference(name, &account).await?;
         }
-        Ok(page.next)
+        Ok(next)
     }
 
-    /// Adds the reference of the account under this key, and takes it back if the member has deleted the account meanwhile.
-    async fn add_reference(&self, at: &Key, account: &Record) -> Result<(), AccountError> {
+    /// Adds the reference of the account under this name, and takes it back if the member has deleted the account meanwhile.
+    async fn add_reference(&self, at: Name, account: &Record) -> Result<(), AccountError> {
         let common = self.common_name(&account.email);
-        if key(common) == *at {
+        if common == at {
             return Ok(());
         }
         let result = self.refer_to(account).await;
-        let current = self.account_at(at, self.objects.certain(at).await?.as_ref());
+        let current = self.account_at(at).await?;
         if current.is_none_or(|current| current.id != account.id) {
             return self.withdraw(common, account.id).await;
         }

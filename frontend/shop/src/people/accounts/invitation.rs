@@ -1,20 +1,18 @@
 //! The link that `bookend up` prints while the shop has no administrator, and that creates the first one.
 //!
 //! Its code is the time of its issue with a signature, so every frontend accepts it and none stores it. Its use is a
-//! [claim] in one object for all links: of two people, at most one gets in, and that ends every link that was issued before.
+//! [claim] in one table for all links: of two people, at most one gets in, and that ends every link that was issued before.
 
 use super::staff::{self, Role, StaffAccount, StaffError};
 use super::{AccountError, LOOK_PAUSE};
 use crate::Shop;
-use crate::common::claim::{self, Attempt, ClaimStep};
-use crdt::{CounterMap, EditError, Object};
+use crate::common::claim::{self, ATTEMPT, Attempt, ClaimStep};
 use domain::account::Password;
 use domain::{OperatorName, Problem};
 use serve::clock;
 use std::time::{Duration, Instant};
-use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use store::{Edit, ObjectsError, Table};
 use uuid::Uuid;
-use wire::cart::Key;
 
 /// The page that a link opens.
 pub const PATH: &str = "/desk/welcome";
@@ -24,8 +22,6 @@ const LIFETIME_MS: u64 = 24 * 60 * 60 * 1000;
 const CLAIM_TIMEOUT: Duration = Duration::from_secs(8);
 /// Hexadecimal digits of the time and of the signature in a code.
 const DIGITS: (usize, usize) = (12, 32);
-const CREATED: &str = "created";
-const SURE: &str = "sure";
 
 /// Why a link creates no administrator.
 #[derive(Clone, Debug)]
@@ -46,7 +42,7 @@ impl From<AccountError> for InvitationError {
 
 /// A valid link that has not been used.
 pub struct Invitation {
-    claims: Key,
+    claims: Table,
     issued_ms: u64,
 }
 
@@ -55,7 +51,7 @@ pub struct Invitation {
 /// # Errors
 /// [`AccountError`] if no quorum can tell.
 pub async fn issue(shop: &Shop) -> Result<Option<String>, AccountError> {
-    if shop.people.accounts.objects.is_none() || has_administrator(shop).await? {
+    if shop.people.accounts.store.is_none() || has_administrator(shop).await? {
         return Ok(None);
     }
     Ok(Some(format!("{PATH}?code={}", code(shop, clock::now_ms()))))
@@ -68,7 +64,7 @@ fn code(shop: &Shop, issued_ms: u64) -> String {
 
 async fn has_administrator(shop: &Shop) -> Result<bool, AccountError> {
     let is_certain = shop.settings.refresh().await;
-    let is_found = shop.settings.inspect(|map| Some(staff::has_administrator(map))) == Some(true);
+    let is_found = shop.settings.contents().is_some_and(|table| staff::has_administrator(&table));
     if is_found || is_certain { Ok(is_found) } else { Err(ObjectsError::Unreachable.into()) }
 }
 
@@ -85,9 +81,9 @@ impl Invitation {
         if !super::is_link_valid(issued_ms + LIFETIME_MS, LIFETIME_MS) {
             return Err(InvitationError::Invalid);
         }
-        let claims = Key::from_parts("invitation", "all").map_err(|_| InvitationError::Invalid)?;
+        let claims = shop.people.accounts.store.table("invitation", "all").with_quorum();
         let invitation = Self { claims, issued_ms };
-        let is_used = invitation.attempts(&shop.people.accounts.objects).await?.iter().any(|attempt| attempt.sure);
+        let is_used = invitation.attempts().await?.iter().any(|attempt| attempt.sure);
         if is_used { Err(InvitationError::Used) } else { Ok(invitation) }
     }
 
@@ -99,12 +95,10 @@ impl Invitation {
         password: Password,
     ) -> Result<StaffAccount, InvitationError> {
         let account = StaffAccount::new(shop, name, Role::Administrator, password).await?;
-        let objects = &shop.people.accounts.objects;
         let mine = Uuid::new_v4();
-        if let Err(error) = self.claim(objects, mine).await {
+        if let Err(error) = self.claim(mine).await {
             // An attempt that stays behind would make the next one wait until it counts as abandoned.
-            let withdraw = |map: &mut CounterMap, author: Author| map.remove(author.actor, &mine.to_string()).map(drop);
-            drop(self.change(objects, withdraw).await);
+            drop(self.change(|edit| claim::remove(edit, &mine.to_string(), mine)).await);
             return Err(error);
         }
         match staff::set(shop, &account.name, Some(&account), &account.name).await {
@@ -114,61 +108,35 @@ impl Invitation {
         }
     }
 
-    async fn claim(&self, objects: &Objects, mine: Uuid) -> Result<(), InvitationError> {
+    async fn claim(&self, mine: Uuid) -> Result<(), InvitationError> {
         let item = mine.to_string();
         let began = Instant::now();
         while began.elapsed() < CLAIM_TIMEOUT {
-            match claim::next(&self.attempts(objects).await?, mine, clock::now_ms()) {
+            match claim::next(&self.attempts().await?, mine, clock::now_ms()) {
                 ClaimStep::Done => return Ok(()),
                 ClaimStep::Taken => return Err(InvitationError::Used),
                 ClaimStep::Wait => tokio::time::sleep(LOOK_PAUSE).await,
                 ClaimStep::Write => {
-                    let write = |map: &mut CounterMap, Author { actor, stamp }| {
-                        map.add(actor, &item, 1)?;
-                        map.set(actor, &item, CREATED, &stamp.max(self.issued_ms).to_string(), stamp).map(drop)
-                    };
-                    self.change(objects, write).await?;
+                    let attempt = Attempt { id: mine, created_ms: clock::now_ms().max(self.issued_ms), sure: false };
+                    self.change(|edit| edit.put(&ATTEMPT, &item, &attempt)).await?;
                 }
-                ClaimStep::Confirm => {
-                    let confirm = |map: &mut CounterMap, Author { actor, stamp }| {
-                        map.set(actor, &item, SURE, "1", stamp).map(drop)
-                    };
-                    self.change(objects, confirm).await?;
-                }
-                ClaimStep::Remove(id) => {
-                    let other = id.to_string();
-                    let remove = |map: &mut CounterMap, author: Author| {
-                        let has_won_meanwhile = id != mine && map.field(&other, SURE).is_some();
-                        if has_won_meanwhile { Ok(()) } else { map.remove(author.actor, &other).map(drop) }
-                    };
-                    self.change(objects, remove).await?;
-                }
+                ClaimStep::Confirm => self.change(|edit| claim::confirm(edit, &item)).await?,
+                ClaimStep::Remove(id) => self.change(|edit| claim::remove(edit, &id.to_string(), mine)).await?,
             }
         }
         Err(AccountError::Busy.into())
     }
 
     /// Returns the attempts to use the link as a quorum knows them, the earliest first.
-    async fn attempts(&self, objects: &Objects) -> Result<Vec<Attempt>, AccountError> {
-        let Some(Object::Counters(map)) = objects.certain(&self.claims).await? else { return Ok(Vec::new()) };
-        let attempt = |item: &String| {
-            let created_ms = map.field(item, CREATED)?.parse().ok()?;
-            Some(Attempt { id: item.parse().ok()?, created_ms, sure: map.field(item, SURE).is_some() })
-        };
-        let mut attempts: Vec<Attempt> = map.lines().keys().filter_map(attempt).collect();
+    async fn attempts(&self) -> Result<Vec<Attempt>, AccountError> {
+        let mut attempts: Vec<Attempt> = self.claims.certain().await?.all(&ATTEMPT).into_values().collect();
         // A link that was issued after a use is for a shop whose administrator was not saved.
         attempts.retain(|attempt| !attempt.sure || attempt.created_ms >= self.issued_ms);
         attempts.sort_by_key(Attempt::rank);
         Ok(attempts)
     }
 
-    async fn change(
-        &self,
-        objects: &Objects,
-        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
-    ) -> Result<(), AccountError> {
-        let edit = |object: &mut Object, author: Author| Ok::<_, AccountError>(edit(counters(object)?, author)?);
-        let changed = objects.change(&self.claims, empty_map, edit).await?;
-        if changed.quorum { Ok(()) } else { Err(AccountError::Unsure) }
+    async fn change(&self, change: impl FnOnce(&mut Edit)) -> Result<(), AccountError> {
+        Ok(self.claims.change(change).await?)
     }
 }

@@ -26,7 +26,7 @@ impl Accounts {
     /// [`AccountError::Wrong`] if the code is forged, used or expired.
     pub async fn reset_password(&self, code: &str, new: Password) -> Result<Member, AccountError> {
         let (name, expires_ms, signature) = parse(code).ok_or(AccountError::Wrong)?;
-        let account = self.directory.account_in(name, self.directory.see(name).await?.as_ref());
+        let account = self.directory.account_at(name).await?;
         // Hashes compare in constant time.
         let is_valid = |account: &Record| {
             self.signature(account, expires_ms) == signature && super::is_link_valid(expires_ms, LIFETIME_MS)

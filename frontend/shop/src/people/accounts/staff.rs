@@ -1,22 +1,20 @@
-//! Staff accounts for the desk. They are items in the object of the shop's settings, so a session is checked without a request,
+//! Staff accounts for the desk. They are records in the table of the shop's settings, so a session is checked without a request,
 //! and a removed account is signed out as soon as a frontend reads the settings.
 
 use super::AccountError;
 use super::password::StoredPassword;
 use crate::Shop;
-use crdt::{CounterMap, EditError};
 use domain::account::Password;
 use domain::note::Note;
 use domain::{OperatorName, Problem};
 use serde::{Deserialize, Serialize};
-use settings::ChangeError;
-use tier_clients::objects::{Author, ObjectsError};
+use store::{Contents, Edit, Kind, StoreError};
 use uuid::Uuid;
 
-/// The field with the account as JSON. One field, so that concurrent changes do not mix.
-const FIELD: &str = "staff";
-/// The field with the name of a person who was an administrator, in an item of its own.
-const FORMER_FIELD: &str = "former-administrator";
+/// One field, so that concurrent changes do not mix.
+const ACCOUNT: Kind<StaffAccount> = Kind::json("staff-", "staff");
+/// The name of a person who was an administrator.
+const FORMER: Kind<OperatorName> = Kind::text("former-staff-", "former-administrator");
 
 /// The rights of a member of staff.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,25 +53,18 @@ impl StaffAccount {
     }
 }
 
-/// The item of a name in any letter case.
-fn item(name: &OperatorName) -> String {
-    format!("staff-{}", blake3::hash(name.as_str().to_lowercase().as_bytes()))
-}
-
-fn read(map: &CounterMap, item: &str) -> Option<StaffAccount> {
-    serde_json::from_str(map.field(item, FIELD)?).ok()
+/// The key of a name in any letter case.
+fn key(name: &OperatorName) -> String {
+    blake3::hash(name.as_str().to_lowercase().as_bytes()).to_string()
 }
 
 pub fn find(shop: &Shop, name: &OperatorName) -> Option<StaffAccount> {
-    shop.settings.inspect(|map| read(map, &item(name)))
+    shop.settings.contents()?.get(&ACCOUNT, &key(name))
 }
 
 /// Returns all accounts, by name.
 pub fn all(shop: &Shop) -> Vec<StaffAccount> {
-    let mut all: Vec<StaffAccount> = shop
-        .settings
-        .inspect(|map| Some(map.lines().keys().filter_map(|item| read(map, item)).collect()))
-        .unwrap_or_default();
+    let mut all: Vec<StaffAccount> = shop.settings.contents().unwrap_or_default().all(&ACCOUNT).into_values().collect();
     all.sort_by(|one, other| one.name.cmp(&other.name));
     all
 }
@@ -105,9 +96,9 @@ pub enum StaffError {
     Store(Problem),
 }
 
-impl From<ObjectsError> for StaffError {
-    fn from(error: ObjectsError) -> Self {
-        Self::Store(ChangeError::from(error).into())
+impl From<StoreError> for StaffError {
+    fn from(error: StoreError) -> Self {
+        Self::Store(error.into())
     }
 }
 
@@ -118,15 +109,12 @@ pub async fn set(
     account: Option<&StaffAccount>,
     by: &OperatorName,
 ) -> Result<Option<Role>, StaffError> {
-    let item = item(name);
-    let mut former = None;
-    let replace = |map: &mut CounterMap, author| {
-        former = read(map, &item);
-        let had_administrator = has_administrator(map);
-        write(map, author, &item, account).map_err(|error| StaffError::Store(ChangeError::from(error).into()))?;
-        if had_administrator && !has_administrator(map) { Err(StaffError::LastAdministrator) } else { Ok(()) }
+    let replace = |edit: &mut Edit| {
+        let had_administrator = has_administrator(edit);
+        let former = write(edit, &key(name), account);
+        if had_administrator && !has_administrator(edit) { Err(StaffError::LastAdministrator) } else { Ok(former) }
     };
-    shop.settings.change(replace).await?;
+    let former = shop.settings.try_change(replace).await?;
     for note in notes(former.as_ref(), account) {
         shop.changes.record(by, note).await;
     }
@@ -135,38 +123,34 @@ pub async fn set(
 
 /// Returns the names of those who were removed as administrators, or made sellers.
 pub fn former_administrators(shop: &Shop) -> Vec<OperatorName> {
-    let names =
-        |map: &CounterMap| map.lines().keys().filter_map(|item| map.field(item, FORMER_FIELD)?.parse().ok()).collect();
-    shop.settings.inspect(|map| Some(names(map))).unwrap_or_default()
+    shop.settings.contents().unwrap_or_default().all(&FORMER).into_values().collect()
 }
 
 /// Whether two names are those of one account.
 pub fn is_same_name(one: &OperatorName, other: &OperatorName) -> bool {
-    item(one) == item(other)
+    key(one) == key(other)
 }
 
-pub(super) fn has_administrator(map: &CounterMap) -> bool {
-    map.lines().keys().filter_map(|item| read(map, item)).any(|account| account.role == Role::Administrator)
+pub(super) fn has_administrator(table: &Contents) -> bool {
+    table.all(&ACCOUNT).values().any(is_administrator)
 }
 
-fn write(
-    map: &mut CounterMap,
-    Author { actor, stamp }: Author,
-    item: &str,
-    account: Option<&StaffAccount>,
-) -> Result<(), EditError> {
-    let former_item = format!("former-{item}");
-    let is_administrator = |account: &StaffAccount| account.role == Role::Administrator;
+fn is_administrator(account: &StaffAccount) -> bool {
+    account.role == Role::Administrator
+}
+
+/// Returns the account that it has replaced.
+fn write(edit: &mut Edit, key: &str, account: Option<&StaffAccount>) -> Option<StaffAccount> {
+    let former = edit.remove(&ACCOUNT, key);
     if account.is_some_and(is_administrator) {
-        map.remove(actor, &former_item)?;
-    } else if let Some(former) = read(map, item).filter(is_administrator) {
-        map.add(actor, &former_item, 1)?;
-        map.set(actor, &former_item, FORMER_FIELD, former.name.as_str(), stamp)?;
+        edit.remove(&FORMER, key);
+    } else if let Some(former) = former.as_ref().filter(|former| is_administrator(former)) {
+        edit.put(&FORMER, key, &former.name);
     }
-    map.remove(actor, item)?;
-    let Some(account) = account else { return Ok(()) };
-    map.add(actor, item, 1)?;
-    map.set(actor, item, FIELD, &serde_json::json!(account).to_string(), stamp).map(drop)
+    if let Some(account) = account {
+        edit.put(&ACCOUNT, key, account);
+    }
+    former
 }
 
 fn notes<'a>(former: Option<&'a StaffAccount>, new: Option<&'a StaffAccount>) -> Vec<Note> {

@@ -1,15 +1,14 @@
 //! API tokens, with which tills and other programs work on orders.
 //!
-//! Like staff accounts, they are items in the object of the shop's settings: a token is checked without a request, and every
-//! frontend follows a change when it reads the settings. An item is named after the hash of its secret, which is not stored.
+//! Like staff accounts, they are records in the table of the shop's settings: a token is checked without a request, and every
+//! frontend follows a change when it reads the settings. A token's key is the hash of its secret, which is not stored.
 
 use crate::Shop;
-use crdt::CounterMap;
 use domain::note::Note;
 use domain::{OperatorName, Problem};
 use serde::{Deserialize, Serialize};
 use serve::clock;
-use tier_clients::objects::Author;
+use store::{Edit, Kind};
 use uuid::Uuid;
 
 /// The start of every secret. It tells an API token from the operator's token.
@@ -18,8 +17,7 @@ pub const PREFIX: &str = "bookend_";
 pub const MAX_NAME_LENGTH: usize = 50;
 /// Maximum tokens of a shop.
 pub const MAX_TOKENS: usize = 100;
-/// The field with the token as JSON.
-const FIELD: &str = "token";
+const TOKEN: Kind<ApiToken> = Kind::json("token-", "token");
 
 /// The rights of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,12 +55,8 @@ impl ApiToken {
 }
 
 /// A secret is random and long, so a fast hash without a salt is enough.
-fn item(secret: &str) -> String {
-    format!("token-{}", blake3::hash(secret.as_bytes()))
-}
-
-fn read(map: &CounterMap, item: &str) -> Option<ApiToken> {
-    serde_json::from_str(map.field(item, FIELD)?).ok()
+fn key(secret: &str) -> String {
+    blake3::hash(secret.as_bytes()).to_string()
 }
 
 /// Returns the token with this secret.
@@ -71,15 +65,12 @@ fn read(map: &CounterMap, item: &str) -> Option<ApiToken> {
 /// 503 if this frontend has never read the tokens, and can't now.
 pub async fn find(shop: &Shop, secret: &str) -> Result<Option<ApiToken>, Problem> {
     shop.settings.loaded().await?;
-    Ok(shop.settings.inspect(|map| read(map, &item(secret))))
+    Ok(shop.settings.contents().and_then(|table| table.get(&TOKEN, &key(secret))))
 }
 
 /// Returns all tokens, by name.
 pub fn all(shop: &Shop) -> Vec<ApiToken> {
-    let mut all: Vec<ApiToken> = shop
-        .settings
-        .inspect(|map| Some(map.lines().keys().filter_map(|item| read(map, item)).collect()))
-        .unwrap_or_default();
+    let mut all: Vec<ApiToken> = shop.settings.contents().unwrap_or_default().all(&TOKEN).into_values().collect();
     all.sort_by(|one, other| one.name.cmp(&other.name));
     all
 }
@@ -91,13 +82,7 @@ pub fn all(shop: &Shop) -> Vec<ApiToken> {
 pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &OperatorName) -> Result<String, Problem> {
     let secret = format!("{PREFIX}{}{}", Uuid::new_v4().simple(), Uuid::new_v4().simple());
     let token = ApiToken { id: Uuid::new_v4(), name, role, created_ms: clock::now_ms(), created_by: by.clone() };
-    let item = item(&secret);
-    let json = serde_json::json!(token).to_string();
-    let add = |map: &mut CounterMap, Author { actor, stamp }| {
-        map.add(actor, &item, 1)?;
-        map.set(actor, &item, FIELD, &json, stamp).map(drop)
-    };
-    shop.settings.edit(add).await?;
+    shop.settings.change(|edit| edit.put(&TOKEN, &key(&secret), &token)).await?;
     let note = match role {
         TokenRole::Reader => Note::ReaderTokenCreated,
         TokenRole::Accountant => Note::AccountantTokenCreated,
@@ -113,14 +98,11 @@ pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &Opera
 /// # Errors
 /// If the cart tier can't store the change.
 pub async fn revoke(shop: &Shop, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
-    let mut revoked = None;
-    let remove = |map: &mut CounterMap, author: Author| {
-        let item = map.lines().into_keys().find(|item| read(map, item).is_some_and(|token| token.id == id));
-        revoked = item.as_ref().and_then(|item| read(map, item));
-        item.map_or(Ok(()), |item| map.remove(author.actor, &item).map(drop))
+    let remove = |edit: &mut Edit| {
+        let (key, _) = edit.all(&TOKEN).into_iter().find(|(_, token)| token.id == id)?;
+        edit.remove(&TOKEN, &key)
     };
-    shop.settings.edit(remove).await?;
-    if let Some(token) = revoked {
+    if let Some(token) = shop.settings.change(remove).await? {
         shop.changes.record(by, Note::TokenRevoked(token.name.clone())).await;
     }
     Ok(())

@@ -1,6 +1,6 @@
-//! Reads and writes the objects of the pages, and keeps their last states.
+//! Reads and writes the tables of the pages, and keeps their last states.
 //!
-//! Each page is the object `page/<id>`. The object `shop/pages` is their index: it counts the edits of each page, and has their order.
+//! Each page is the table `page/<id>`. The table `shop/pages` is their index: it counts the edits of each page, and has their order.
 //! A frontend reads the index every few seconds, and then only the pages whose count has changed.
 
 use crate::edit::Edit;
@@ -8,17 +8,16 @@ use crate::from_settings::with_settings;
 use crate::page::slot;
 use crate::slots::Slots;
 use crate::{EditRefusal, Page, PageForm, PageId, Site};
-use crdt::{CounterMap, EditError, Object};
 use domain::Problem;
 use futures::{StreamExt as _, stream};
-use settings::{ChangeError, Setting, SettingsStore, ShopSettings};
+use serve::clock;
+use settings::{Setting, SettingsStore, ShopSettings};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use store::{Contents, Kind, ObjectsError, Store, StoreError, Table};
 use tier_clients::catalogs::Catalogs;
-use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
-use wire::cart::Key;
 
 /// A change at another frontend is visible here after at most this time.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
@@ -29,9 +28,10 @@ const CONCURRENT_READS: usize = 8;
 const MAX_DELETED: usize = 100;
 /// With fewer sample books on sale, staff have begun to replace them, and a sample's note could land on a book of the shop.
 const MIN_SAMPLES: u64 = 300;
-/// Items of the index: before the id of a page, and the count of the times that the sample books were removed or brought back.
-const PAGE_ITEM: &str = "page:";
-const SAMPLES_ITEM: &str = "samples";
+/// In the index: the edits of each page, by its id.
+const EDITS: Kind<()> = Kind::flag("page:");
+/// In the index: the times that the sample books were removed or brought back.
+const SAMPLE_CHANGES: Kind<()> = Kind::flag("samples");
 
 /// Why a page was not changed.
 #[derive(Debug)]
@@ -41,31 +41,25 @@ pub enum PageError {
     Store(Problem),
 }
 
-impl From<ObjectsError> for PageError {
-    fn from(error: ObjectsError) -> Self {
+impl From<StoreError> for PageError {
+    fn from(error: StoreError) -> Self {
         Self::Store(error.into())
-    }
-}
-
-impl From<EditError> for PageError {
-    fn from(error: EditError) -> Self {
-        Self::Store(ChangeError::from(error).into())
     }
 }
 
 /// The pages as this frontend knows them.
 pub struct PageStore {
-    objects: Objects,
+    store: Store,
+    index: Table,
     catalogs: Arc<Catalogs>,
     settings: Arc<SettingsStore>,
     preview_secret: [u8; 32],
     state: Mutex<State>,
 }
 
-/// Each object is the merge of all its states that were read, so that an outdated replica can't undo a change.
 #[derive(Default)]
 struct State {
-    index: CounterMap,
+    index: Contents,
     pages: BTreeMap<PageId, StoredPage>,
     /// Whether the shop sells the sample books, and when that was asked.
     samples: Option<(bool, Reading)>,
@@ -75,7 +69,9 @@ struct State {
 }
 
 struct StoredPage {
-    map: CounterMap,
+    table: Table,
+    /// The contents from which `page` was made.
+    contents: Contents,
     page: Arc<Page>,
     /// `None` until a quorum has answered.
     reading: Option<Reading>,
@@ -89,32 +85,29 @@ struct Reading {
 }
 
 impl State {
-    fn merge_index(&mut self, read: Option<&Object>) {
-        if let Some(Object::Counters(map)) = read
-            && self.index.merge(map)
-        {
+    fn update_index(&mut self, index: &Table) {
+        let contents = index.last();
+        if !contents.is_same(&self.index) {
+            self.index = contents;
             self.site = None;
         }
     }
 
-    fn merge_page(&mut self, id: &PageId, read: &CounterMap, reading: Option<Reading>) {
-        let empty = || {
-            let page = Arc::new(Page::new(id.clone(), Slots::default()));
-            StoredPage { map: CounterMap::new(), page, reading: None }
-        };
-        let stored = self.pages.entry(id.clone()).or_insert_with(empty);
+    fn update_page(&mut self, id: &PageId, reading: Option<Reading>) {
+        let Some(stored) = self.pages.get_mut(id) else { return };
         stored.reading = reading.or(stored.reading);
-        if stored.map.merge(read) {
-            stored.page = Arc::new(Page::new(id.clone(), Slots::from_map(&stored.map)));
+        let contents = stored.table.last();
+        if !contents.is_same(&stored.contents) {
+            stored.page = Arc::new(Page::new(id.clone(), Slots::from_table(&contents)));
+            stored.contents = contents;
             self.site = None;
         }
     }
 
     /// The pages to read now, with their counts: those that have changed, and one that was read long ago.
     fn outdated_pages(&self) -> Vec<(PageId, i64)> {
-        let lines = self.index.lines();
-        let listed =
-            lines.iter().filter_map(|(item, line)| Some((item.strip_prefix(PAGE_ITEM)?.parse().ok()?, line.count)));
+        let listed = self.index.all(&EDITS).into_keys();
+        let listed = listed.filter_map(|id| Some((id.parse().ok()?, self.index.count(&EDITS, &id))));
         let reading = |id: &PageId| self.pages.get(id).and_then(|stored| stored.reading);
         let (current, mut outdated): (Vec<_>, Vec<_>) =
             listed.partition(|(id, edits)| reading(id).is_some_and(|reading| reading.edits == *edits));
@@ -132,7 +125,7 @@ impl State {
         let others = self.pages.values().map(|stored| Arc::clone(&stored.page));
         let others = others.filter(|page| !page.id.is_built_in() && page.slots.has(slot::CREATED));
         let pages = built_in.into_iter().chain(others).collect();
-        let index = Slots::from_map(&self.index);
+        let index = Slots::from_table(&self.index);
         let new_site =
             if self.samples.is_some_and(|(has_samples, _)| has_samples) { Site::with_samples } else { Site::new };
         new_site(pages, index.get(slot::ORDER))
@@ -141,9 +134,10 @@ impl State {
 
 impl PageStore {
     /// Creates the store of the shop with this secret. It has no pages until [`Self::refresh`].
-    pub fn new(objects: Objects, catalogs: Arc<Catalogs>, settings: Arc<SettingsStore>, secret: &str) -> Self {
+    pub fn new(store: &Store, catalogs: Arc<Catalogs>, settings: Arc<SettingsStore>, secret: &str) -> Self {
         let preview_secret = blake3::derive_key("Bookend preview of a page", secret.as_bytes());
-        Self { objects, catalogs, settings, preview_secret, state: Mutex::default() }
+        let index = store.table("shop", "pages");
+        Self { store: store.clone(), index, catalogs, settings, preview_secret, state: Mutex::default() }
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -165,7 +159,7 @@ impl PageStore {
 
     /// Whether the pages have been read at least once, so that a missing one does not exist.
     pub fn is_loaded(&self) -> bool {
-        self.objects.is_none() || self.state().is_loaded
+        self.store.is_none() || self.state().is_loaded
     }
 
     /// The pages as they are now, for staff.
@@ -180,7 +174,7 @@ impl PageStore {
 
     /// Reads the pages periodically. Never returns, unless the shop has no carts.
     pub async fn keep_current(&self) {
-        while !self.objects.is_none() {
+        while !self.store.is_none() {
             tokio::time::sleep(REFRESH_INTERVAL).await;
             if let Err(error) = self.refresh().await {
                 tracing::debug!(%error, "the shop's pages can't be read");
@@ -190,8 +184,8 @@ impl PageStore {
 
     /// Reads what has changed. The last state stays if that fails.
     pub async fn refresh(&self) -> Result<(), ObjectsError> {
-        let index = self.objects.see(&index_key()).await;
-        self.state().merge_index(index.as_ref().ok().and_then(|index| index.object.as_ref()));
+        let index = if self.store.is_none() { Err(ObjectsError::None) } else { self.index.read().await };
+        self.state().update_index(&self.index);
         // The sample pages are not stored, so a new shop shows them before its cart replicas answer.
         self.check_samples().await;
         let index = index?;
@@ -200,24 +194,33 @@ impl PageStore {
         let results: Vec<_> = reads.buffer_unordered(CONCURRENT_READS).collect().await;
         results.into_iter().collect::<Result<(), _>>()?;
         let mut state = self.state();
-        if !state.is_loaded && (index.quorum || index.object.is_some()) {
+        if !state.is_loaded && (index.is_certain() || index.exists()) {
             (state.is_loaded, state.site) = (true, None);
         }
         Ok(())
     }
 
+    /// Returns the table of a page. All callers share what it remembers.
+    fn table(&self, id: &PageId) -> Table {
+        let empty = || StoredPage {
+            table: self.store.table("page", id),
+            contents: Contents::default(),
+            page: Arc::new(Page::new(id.clone(), Slots::default())),
+            reading: None,
+        };
+        self.state().pages.entry(id.clone()).or_insert_with(empty).table.clone()
+    }
+
     async fn read_page(&self, id: PageId, edits: i64) -> Result<(), ObjectsError> {
-        let seen = self.objects.see(&page_key(&id)).await?;
-        let reading = seen.quorum.then(|| Reading { at: Instant::now(), edits });
-        let mut object = seen.object.unwrap_or_else(empty_map);
-        self.state().merge_page(&id, counters(&mut object)?, reading);
+        let is_certain = self.table(&id).read().await?.is_certain();
+        self.state().update_page(&id, is_certain.then(|| Reading { at: Instant::now(), edits }));
         Ok(())
     }
 
     async fn check_samples(&self) {
         let (known, edits) = {
             let state = self.state();
-            (state.samples, state.index.count(SAMPLES_ITEM))
+            (state.samples, state.index.count(&SAMPLE_CHANGES, ""))
         };
         let is_current = |(has_samples, reading): (bool, Reading)| {
             reading.edits == edits && (!has_samples || reading.at.elapsed() < MAX_AGE)
@@ -235,7 +238,7 @@ impl PageStore {
     /// Makes all frontends count the sample books again. If that fails, they do so a few minutes later.
     pub async fn recount_samples(&self) {
         self.state().samples = None;
-        drop(self.change_index(|index, author| index.add(author.actor, SAMPLES_ITEM, 1).map(drop)).await);
+        drop(self.change_index(|index| index.increment(&SAMPLE_CHANGES, "")).await);
         self.check_samples().await;
     }
 
@@ -246,22 +249,16 @@ impl PageStore {
         }
         let site = self.latest().await.map_err(PageError::Store)?;
         let settings = self.settings.current();
-        let mut changes_field = false;
-        let edit = |object: &mut Object, author: Author| -> Result<(), PageError> {
-            let map = counters(object)?;
-            // The replicas that answered may know less than this frontend.
-            if let Some(stored) = self.state().pages.get(id) {
-                map.merge(&stored.map);
-            }
-            let before = Slots::from_map(map);
-            let slots = with_settings(id, before.clone(), &settings);
-            changes_field = form.changes_any(&slots);
-            let after = Edit { id, slots, site: &site, now_ms: author.stamp }.apply(form);
-            Ok(after.map_err(PageError::Refused)?.write(&before, map, author)?)
+        let save = |edit: &mut store::Edit| -> Result<bool, PageError> {
+            let slots = with_settings(id, Slots::from_table(edit), &settings);
+            let changes_field = form.changes_any(&slots);
+            let now_ms = clock::now_ms();
+            Edit { id, slots, site: &site, now_ms }.apply(form).map_err(PageError::Refused)?.write(edit, now_ms);
+            Ok(changes_field)
         };
-        let mut changed = self.objects.change(&page_key(id), empty_map, edit).await?;
-        self.state().merge_page(id, counters(&mut changed.object)?, None);
-        self.change_index(|index, author| index.add(author.actor, &page_item(id), 1).map(drop)).await?;
+        let changes_field = self.table(id).try_change(save).await?;
+        self.state().update_page(id, None);
+        self.change_index(|index| index.increment(&EDITS, &id.to_string())).await?;
         if let Err(error) = self.forget_old_deleted_pages().await {
             tracing::debug!(?error, "an old deleted page is kept for now");
         }
@@ -271,39 +268,30 @@ impl PageStore {
     /// Moves a page before its neighbour in the menu and on the home page.
     pub async fn move_up(&self, id: &PageId) -> Result<(), PageError> {
         let order = self.latest().await.map_err(PageError::Store)?.order_after_move_up(id);
-        let edit = |index: &mut CounterMap, author| {
-            let before = Slots::from_map(index);
-            let mut after = before.clone();
-            after.set(slot::ORDER, order);
-            after.write(&before, index, author)
+        let reorder = |index: &mut store::Edit| {
+            let mut slots = Slots::from_table(index);
+            slots.set(slot::ORDER, order);
+            slots.write(index, clock::now_ms());
         };
-        self.change_index(edit).await
+        Ok(self.change_index(reorder).await?)
     }
 
     /// Drops the oldest deleted pages for good, because the index has room for only 1,000 pages.
-    async fn forget_old_deleted_pages(&self) -> Result<(), PageError> {
+    async fn forget_old_deleted_pages(&self) -> Result<(), StoreError> {
         let site = self.current();
         let mut deleted: Vec<&Page> = site.all().filter(|page| page.is_deleted() && !page.id.is_built_in()).collect();
         deleted.sort_by_key(|page| Reverse(page.time(slot::DELETED)));
         for page in deleted.into_iter().skip(MAX_DELETED) {
-            self.objects.clear(&page_key(&page.id)).await?;
-            self.change_index(|index, author| index.remove(author.actor, &page_item(&page.id)).map(drop)).await?;
+            self.table(&page.id).clear().await?;
+            self.change_index(|index| index.remove(&EDITS, &page.id.to_string())).await?;
             self.read_page(page.id.clone(), 0).await?;
         }
         Ok(())
     }
 
-    async fn change_index(
-        &self,
-        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
-    ) -> Result<(), PageError> {
-        let edit = |object: &mut Object, author: Author| -> Result<(), PageError> {
-            let map = counters(object)?;
-            map.merge(&self.state().index);
-            Ok(edit(map, author)?)
-        };
-        let changed = self.objects.change(&index_key(), empty_map, edit).await?;
-        self.state().merge_index(Some(&changed.object));
+    async fn change_index<T>(&self, change: impl FnOnce(&mut store::Edit) -> T) -> Result<(), StoreError> {
+        self.index.change(change).await?;
+        self.state().update_index(&self.index);
         Ok(())
     }
 
@@ -320,16 +308,4 @@ impl PageStore {
     fn preview_key(&self, id: &PageId) -> blake3::Hash {
         blake3::keyed_hash(&self.preview_secret, id.to_string().as_bytes())
     }
-}
-
-fn page_item(id: &PageId) -> String {
-    format!("{PAGE_ITEM}{id}")
-}
-
-fn page_key(id: &PageId) -> Key {
-    Key::from_parts("page", id).expect("an id is short and visible")
-}
-
-fn index_key() -> Key {
-    Key::from_parts("shop", "pages").expect("a valid key")
 }

@@ -1,70 +1,34 @@
-//! Reads and writes the object with the shop's settings and staff, and keeps its last state.
+//! Reads and writes the table with the shop's settings and staff, and keeps its last state.
 
 use super::appearance::Logos;
 use super::cipher::SettingsCipher;
 use super::zip_table::ZipTables;
 use super::{Deployment, Draft, Setting, SettingError, SettingTexts, SettingsForm, ShopSettings, record, stripe_key};
-use crdt::{CounterMap, EditError, Object};
-use domain::{Problem, ProblemKind};
 use std::ops::Deref;
 use std::sync::Arc;
 use std::time::Duration;
+use store::{Contents, Edit, ObjectsError, Store, StoreError, Table};
 use text::{ENGLISH, Texts};
-use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use tokio::sync::watch;
-use wire::cart::Key;
 
-/// The key of the object.
+/// What the keys of the table's objects begin with.
 pub const SETTINGS_KEY: &str = "shop/settings";
 /// Time between two reads. A change made at another frontend is visible here after at most this time.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
 /// The recipient of secrets in forms. It differs from those of stored ones, so that neither can stand in for the other.
 const FORM_RECIPIENT: &str = "the next form";
 
-/// Why the settings can't be changed.
-#[derive(Debug, thiserror::Error)]
-pub enum ChangeError {
-    /// The cart tier can't store them.
-    #[error(transparent)]
-    Objects(#[from] ObjectsError),
-    /// The object can't be edited.
-    #[error(transparent)]
-    Edit(#[from] EditError),
-}
-
-impl From<ChangeError> for Problem {
-    fn from(error: ChangeError) -> Self {
-        match error {
-            ChangeError::Objects(ObjectsError::None) => Self::definite(
-                404,
-                ProblemKind::NoCarts,
-                "Settings and staff are stored by cart replicas. Add some to env.cfg.",
-            ),
-            ChangeError::Objects(error) => error.into(),
-            ChangeError::Edit(error) => {
-                Self::definite(500, ProblemKind::Internal, format!("Nothing was saved: {error}."))
-            }
-        }
-    }
-}
-
 /// Why a form was not saved.
 pub enum SaveError {
     /// The draft has conflicts, or these errors.
     Refused(Box<Draft>, Vec<SettingError>),
     /// The change was not stored, or the result is unknown.
-    Store(ChangeError),
+    Store(StoreError),
 }
 
-impl From<ChangeError> for SaveError {
-    fn from(error: ChangeError) -> Self {
+impl From<StoreError> for SaveError {
+    fn from(error: StoreError) -> Self {
         Self::Store(error)
-    }
-}
-
-impl From<ObjectsError> for SaveError {
-    fn from(error: ObjectsError) -> Self {
-        Self::Store(error.into())
     }
 }
 
@@ -73,29 +37,30 @@ pub struct SettingsStore {
     /// The pictures that [`Setting::Logo`](super::Setting::Logo) and issued documents name.
     pub logos: Logos,
     pub zip_tables: ZipTables,
-    objects: Objects,
+    store: Store,
+    table: Table,
     cipher: SettingsCipher,
     /// The settings before the first read.
     defaults: Arc<ShopSettings>,
     /// The sign or code of the shop's currency, which the catalogs store.
     currency: Arc<dyn Deref<Target = str> + Send + Sync>,
-    /// The merge of all states that were read, so that an outdated replica can't undo a change. `None` before the first read.
-    cached: watch::Sender<Option<(Object, Arc<ShopSettings>)>>,
+    /// The table and the settings in it. `None` before the first read.
+    cached: watch::Sender<Option<(Contents, Arc<ShopSettings>)>>,
 }
 
 impl SettingsStore {
-    /// Settings that are stored in `objects`, of the shop with this secret. They are empty until [`refresh`](Self::refresh).
+    /// The settings of the shop with this secret. They are empty until [`refresh`](Self::refresh).
     pub fn new(
-        objects: Objects,
+        store: &Store,
         secret: &str,
         currency: Arc<impl Deref<Target = str> + Send + Sync + 'static>,
         deployment: Deployment,
     ) -> Self {
-        let logos = Logos::new(objects.clone());
         Self {
-            logos,
-            zip_tables: ZipTables::new(objects.clone()),
-            objects,
+            logos: Logos::new(store),
+            zip_tables: ZipTables::new(store),
+            store: store.clone(),
+            table: store.table("shop", "settings"),
             cipher: SettingsCipher::new(secret),
             defaults: Arc::new(ShopSettings { deployment, ..ShopSettings::default() }),
             currency,
@@ -128,7 +93,7 @@ impl SettingsStore {
 
     /// Whether this frontend has read the settings, or the shop can't have any.
     pub fn is_loaded(&self) -> bool {
-        self.objects.is_none() || self.cached.borrow().is_some()
+        self.store.is_none() || self.cached.borrow().is_some()
     }
 
     /// Whether the shop has staff or settings.
@@ -136,35 +101,32 @@ impl SettingsStore {
     /// # Errors
     /// [`ObjectsError`] if none are known, and no quorum can tell.
     pub async fn is_set_up(&self) -> Result<bool, ObjectsError> {
-        let is_certain = self.objects.is_none() || self.refresh().await;
-        let is_set_up = self.cached.borrow().as_ref().is_some_and(|(object, _)| has_entries(object));
+        let is_certain = self.store.is_none() || self.refresh().await;
+        let is_set_up = self.contents().is_some_and(|table| !table.is_empty());
         if is_set_up || is_certain { Ok(is_set_up) } else { Err(ObjectsError::Unreachable) }
     }
 
     /// Waits until the shop has staff or settings.
     pub async fn until_set_up(&self) {
-        let is_set_up = |cached: &Option<_>| matches!(cached, Some((object, _)) if has_entries(object));
+        let is_set_up = |cached: &Option<(Contents, _)>| cached.as_ref().is_some_and(|(table, _)| !table.is_empty());
         // The sender lives as long as `self`.
         drop(self.cached.subscribe().wait_for(is_set_up).await);
     }
 
     /// Reads the settings periodically, and encrypts plain secrets. Never returns, unless the shop has no carts.
     pub async fn keep_current(&self) {
-        while !self.objects.is_none() {
+        while !self.store.is_none() {
             tokio::time::sleep(REFRESH_INTERVAL).await;
             // Without a quorum, a plain secret may be one that has been replaced.
-            if self.refresh().await && self.inspect(|map| Some(record::has_plain_secret(map))) == Some(true) {
+            if self.refresh().await && record::has_plain_secret(&self.table.last()) {
                 self.encrypt_secrets().await;
             }
         }
     }
 
     async fn encrypt_secrets(&self) {
-        let encrypt = |map: &mut CounterMap, author| {
-            let texts = record::texts(map, &self.cipher);
-            record::write(map, author, &self.cipher, &texts)
-        };
-        match self.edit(encrypt).await {
+        let encrypt = |edit: &mut Edit| record::write(edit, &self.cipher, &record::texts(edit, &self.cipher));
+        match self.change(encrypt).await {
             Ok(()) => tracing::info!("the secret settings are encrypted now"),
             Err(error) => tracing::warn!(%error, "a secret setting is not encrypted yet"),
         }
@@ -172,11 +134,11 @@ impl SettingsStore {
 
     /// Reads the settings, and returns whether a quorum answered. Keeps the last state if they can't be read.
     pub async fn refresh(&self) -> bool {
-        match self.objects.see(&key()).await {
-            Ok(seen) if seen.quorum || seen.object.is_some() => {
-                self.merge(&seen.object.unwrap_or_else(empty_map));
+        match self.table.read().await {
+            Ok(table) if !self.store.is_none() && (table.is_certain() || table.exists()) => {
+                self.update_cache();
                 self.load_zip_table().await;
-                seen.quorum
+                table.is_certain()
             }
             _ => {
                 tracing::debug!("the shop's settings can't be read");
@@ -209,14 +171,14 @@ impl SettingsStore {
         Ok(ShopSettings { deployment: self.defaults.deployment.clone(), ..ShopSettings::read(values, texts)? })
     }
 
-    fn merge(&self, read: &Object) {
+    fn update_cache(&self) {
         self.cached.send_modify(|cached| {
-            let (object, settings) = cached.get_or_insert_with(|| (empty_map(), Arc::clone(&self.defaults)));
-            if object == read || object.merge(read).is_err() {
+            let (table, settings) = cached.get_or_insert_with(|| (Contents::default(), Arc::clone(&self.defaults)));
+            let before = std::mem::replace(table, self.table.last());
+            if table.is_same(&before) || !table.exists() {
                 return;
             }
-            let Object::Counters(map) = object else { return };
-            match self.read(record::texts(map, &self.cipher), ENGLISH) {
+            match self.read(record::texts(table, &self.cipher), ENGLISH) {
                 Ok(mut read) => {
                     read.pricing.zip_rates = Arc::clone(&settings.pricing.zip_rates);
                     read.loaded_zip_table.clone_from(&settings.loaded_zip_table);
@@ -242,15 +204,14 @@ impl SettingsStore {
 
     /// Applies a form to the last known settings, without saving it.
     pub fn draft(&self, form: &SettingsForm) -> Draft {
-        let stored = self.inspect(|map| Some(record::texts(map, &self.cipher))).unwrap_or_default();
+        let stored = self.contents().map(|table| record::texts(&table, &self.cipher)).unwrap_or_default();
         Draft::new(&self.cipher, &stored, form)
     }
 
     /// Saves the changes of a form, all or none. They are checked against the state that they are written to.
     pub async fn save(&self, form: &SettingsForm, currency: &str, texts: Texts) -> Result<Draft, SaveError> {
-        let mut saved = None;
-        let edit = |map: &mut CounterMap, author| {
-            let draft = Draft::new(&self.cipher, &record::texts(map, &self.cipher), form);
+        let save = |edit: &mut Edit| {
+            let draft = Draft::new(&self.cipher, &record::texts(edit, &self.cipher), form);
             let errors = match self.read(draft.texts.clone(), texts) {
                 Ok(settings) => settings.new_mistakes(&draft.changed().collect::<Vec<_>>(), currency, texts),
                 Err(errors) => errors,
@@ -258,68 +219,40 @@ impl SettingsStore {
             if !errors.is_empty() || !draft.conflicts.is_empty() {
                 return Err(SaveError::Refused(Box::new(draft), errors));
             }
-            record::write(map, author, &self.cipher, &draft.texts).map_err(ChangeError::from)?;
-            saved = Some(draft);
-            Ok(())
+            record::write(edit, &self.cipher, &draft.texts);
+            Ok(draft)
         };
-        self.change(edit).await?;
+        let draft = self.try_change(save).await?;
         self.load_zip_table().await;
-        Ok(saved.expect("the edit has succeeded"))
+        Ok(draft)
     }
 
-    /// Calls `look` with the last known object.
-    pub fn inspect<T>(&self, look: impl FnOnce(&CounterMap) -> Option<T>) -> Option<T> {
-        match &*self.cached.borrow() {
-            Some((Object::Counters(map), _)) => look(map),
-            _ => None,
+    /// The last known table, which also has the staff and the API tokens; `None` before the first read.
+    pub fn contents(&self) -> Option<Contents> {
+        self.cached.borrow().as_ref().map(|(table, _)| table.clone())
+    }
+
+    /// Changes the table, like [`Table::change`].
+    pub async fn change<T>(&self, change: impl FnOnce(&mut Edit) -> T) -> Result<T, StoreError> {
+        self.try_change(|edit| Ok(change(edit))).await
+    }
+
+    /// Changes the table, like [`Table::try_change`].
+    pub async fn try_change<T, E: From<StoreError>>(
+        &self,
+        change: impl FnOnce(&mut Edit) -> Result<T, E>,
+    ) -> Result<T, E> {
+        if self.store.is_none() {
+            return Err(StoreError::from(ObjectsError::None).into());
         }
+        let result = self.table.try_change(change).await?;
+        self.update_cache();
+        Ok(result)
     }
-
-    /// Changes the object.
-    ///
-    /// # Errors
-    /// If the edit is refused, or too few cart replicas answer.
-    pub async fn edit(
-        &self,
-        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
-    ) -> Result<(), ChangeError> {
-        self.change(|map, author| Ok(edit(map, author)?)).await
-    }
-
-    /// Like [`Self::edit`], with an error of the caller.
-    pub async fn change<E: From<ObjectsError>>(
-        &self,
-        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), E>,
-    ) -> Result<(), E> {
-        let edit = |object: &mut Object, author: Author| {
-            let map = counters(object)?;
-            // The replicas that answered may know less than this frontend.
-            self.inspect(|cached| Some(map.merge(cached)));
-            edit(map, author)
-        };
-        self.merge(&self.objects.change(&key(), empty_map, edit).await?.object);
-        Ok(())
-    }
-}
-
-fn has_entries(object: &Object) -> bool {
-    matches!(object, Object::Counters(map) if !map.lines().is_empty())
-}
-
-fn key() -> Key {
-    SETTINGS_KEY.parse().unwrap_or_else(|_| unreachable!("a kind and a visible name are a key"))
 }
 
 /// Returns the text of [`Setting::Offsite`] while no frontend runs. `states` are the JSON texts that replicas or a backup have at
 /// [`SETTINGS_KEY`].
 pub fn stored_offsite_setting(states: &[String], secret: &str) -> Option<String> {
-    record::texts(&merge_states(states)?, &SettingsCipher::new(secret)).remove(&Setting::Offsite)
-}
-
-pub(super) fn merge_states(states: &[String]) -> Option<CounterMap> {
-    let mut merged = empty_map();
-    for state in states.iter().filter_map(|state| serde_json::from_str(state).ok()) {
-        merged.merge(&state).ok()?;
-    }
-    counters(&mut merged).ok().cloned()
+    record::texts(&Contents::from_states(states), &SettingsCipher::new(secret)).remove(&Setting::Offsite)
 }

@@ -1,39 +1,35 @@
 //! What the cart tier stores about the till.
 //!
-//! The object `shop/till` has the open questions, the last import and the layouts of the files. Each day has an object
-//! `shop/till-2027-01-04` with the [`Marks`] of its lines, so that an import reads only the days of its file. `shop/till-batch-0` and its
-//! siblings list the lines of the last import, for its undo.
+//! The table `shop/till` has the open questions, the last import and the layouts of the files. Each day has a table
+//! `shop/till-2027-01-04` with the [`Marks`] of its lines, so that an import reads only the days of its file. `shop/till-batch`
+//! lists the lines of the last import, for its undo.
 
 use super::CONCURRENCY;
-use crate::common::shop_object::ShopObject;
 use book_files::sales_file::{DateOrder, SalesColumns};
-use crdt::{Line, Lines};
 use domain::calendar::{Date, parse_day};
 use domain::till::TillLine;
 use domain::{IdempotencyKey, ItemId, NotValid, OrderNumber, Problem};
-use futures::future::try_join_all;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use order_rules::till::Clarifications;
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::{fmt, str::FromStr};
-use tier_clients::objects::Objects;
+use store::{Contents, Edit, Kind, Store, Table};
 
-/// Maximum open questions. They have to fit into one object.
+/// Maximum open questions. They have to fit into one table.
 pub const MAX_QUESTIONS: usize = 500;
 /// Maximum layouts that are remembered.
 const MAX_LAYOUTS: usize = 10;
 
-/// The objects among which the tickets of an import are divided, because one holds about 15,000.
-const BATCH_PARTS: usize = 5;
+/// The shards among which the tickets of an import are divided, because one holds about 15,000.
+const BATCH_SHARDS: u8 = 5;
 /// The characters of the day at the start of a key.
 const DAY_LENGTH: usize = 10;
 
-const FIELD: &str = "json";
-const LAST_IMPORT: &str = "last-import";
-const LAYOUT: &str = "layout ";
-const QUESTION: &str = "question ";
+const LAST_IMPORT: Kind<LastImport> = Kind::json("last-import", "json");
+const LAYOUT: Kind<Layout> = Kind::json("layout ", "json");
+const QUESTION: Kind<Question> = Kind::json("question ", "json");
 
 /// A line's key, and how often its import was undone. It stands for one attempt to import the line.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,7 +84,7 @@ pub(super) enum Mark {
 }
 
 impl Mark {
-    /// Its text in the object of its day, which it need not repeat.
+    /// Its text in the table of its day, which it need not repeat.
     fn text(self, ticket: &Ticket) -> String {
         let ticket = ticket.to_string();
         let ticket = ticket.get(DAY_LENGTH..).unwrap_or_default();
@@ -192,6 +188,8 @@ pub(super) struct Layout {
     pub(super) date_order: Option<DateOrder>,
     /// Earlier sales are left out. Unix milliseconds.
     pub(super) begin_ms: u64,
+    #[serde(default)]
+    pub(super) used_ms: u64,
 }
 
 /// Times are Unix milliseconds.
@@ -220,8 +218,7 @@ pub struct TillState {
     pub last_import: Option<LastImport>,
     /// By the keys of their lines.
     pub(super) questions: BTreeMap<String, Question>,
-    /// The one that was used last comes first.
-    pub(super) layouts: Vec<Layout>,
+    layouts: BTreeMap<String, Layout>,
 }
 
 impl TillState {
@@ -232,97 +229,87 @@ impl TillState {
         questions
     }
 
+    /// The layouts, beginning with the one that was used last.
+    pub(super) fn layouts(&self) -> Vec<&Layout> {
+        let mut layouts: Vec<&Layout> = self.layouts.values().collect();
+        layouts.sort_by_key(|layout| Reverse(layout.used_ms));
+        layouts
+    }
+
     pub(super) fn remember(&mut self, layout: Layout) {
-        self.layouts.retain(|other| !other.columns.gives_same_keys(&layout.columns));
-        self.layouts.insert(0, layout);
-        self.layouts.truncate(MAX_LAYOUTS);
+        self.layouts.retain(|_, other| !other.columns.gives_same_keys(&layout.columns));
+        if let Some(oldest) = self.layouts().get(MAX_LAYOUTS - 1).map(|oldest| (*oldest).clone()) {
+            self.layouts.retain(|_, other| *other != oldest);
+        }
+        // Named after its columns, so that the layouts of two tills never share a key.
+        let key = blake3::hash(serde_json::json!(layout.columns).to_string().as_bytes());
+        self.layouts.insert(key.to_string(), layout);
     }
 
-    fn from_lines(lines: &Lines) -> Self {
-        fn parse<T: DeserializeOwned>(line: &Line) -> Option<T> {
-            serde_json::from_str(line.fields.get(FIELD)?).ok()
-        }
-        let question = |(item, line): (&String, &Line)| Some((item.strip_prefix(QUESTION)?.to_owned(), parse(line)?));
-        Self {
-            last_import: lines.get(LAST_IMPORT).and_then(parse),
-            questions: lines.iter().filter_map(question).collect(),
-            layouts: lines
-                .iter()
-                .filter(|(item, _)| item.starts_with(LAYOUT))
-                .filter_map(|(_, line)| parse(line))
-                .collect(),
-        }
+    fn from_table(table: &Contents) -> Self {
+        Self { last_import: table.get(&LAST_IMPORT, ""), questions: table.all(&QUESTION), layouts: table.all(&LAYOUT) }
     }
 
-    fn to_lines(&self) -> Lines {
-        fn line(value: &impl Serialize) -> Line {
-            Line { fields: [(FIELD.into(), serde_json::json!(value).to_string())].into(), ..Line::from_count(1) }
-        }
-        let questions = self.questions.iter().map(|(key, question)| (format!("{QUESTION}{key}"), line(question)));
-        let layouts = self.layouts.iter().enumerate().map(|(place, layout)| (format!("{LAYOUT}{place}"), line(layout)));
-        questions.chain(layouts).chain([(LAST_IMPORT.into(), line(&self.last_import))]).collect()
+    fn write(&self, edit: &mut Edit) {
+        edit.put_all(&LAST_IMPORT, &self.last_import.iter().map(|last| (String::new(), *last)).collect());
+        edit.put_all(&QUESTION, &self.questions);
+        edit.put_all(&LAYOUT, &self.layouts);
     }
 }
 
 #[derive(Clone)]
-pub(super) struct Store {
-    objects: Objects,
-    till: ShopObject,
+pub(super) struct Records {
+    store: Store,
+    till: Table,
 }
 
-impl Store {
-    pub(super) fn new(objects: Objects) -> Self {
-        Self { till: ShopObject::new(objects.clone(), "till"), objects }
+impl Records {
+    pub(super) fn new(store: &Store) -> Self {
+        Self { store: store.clone(), till: store.table("shop", "till") }
     }
 
-    fn day(&self, day: Date) -> ShopObject {
-        ShopObject::new(self.objects.clone(), &format!("till-{day}"))
+    fn day(&self, day: Date) -> Table {
+        self.store.table("shop", format!("till-{day}"))
+    }
+
+    /// The tickets of a batch are the set that is named after its time.
+    fn batches(&self) -> Table {
+        self.store.sharded_table("shop", "till-batch", BATCH_SHARDS)
     }
 
     pub(super) async fn state(&self) -> Result<TillState, Problem> {
-        Ok(TillState::from_lines(&self.till.lines().await?))
+        Ok(TillState::from_table(&self.till.read().await?))
     }
 
     /// The state as a quorum knows it, for decisions.
     pub(super) async fn certain_state(&self) -> Result<TillState, Problem> {
-        Ok(TillState::from_lines(&self.till.certain_lines().await?))
+        Ok(TillState::from_table(&self.till.certain().await?))
     }
 
     pub(super) async fn change(&self, change: impl FnOnce(&mut TillState)) -> Result<(), Problem> {
-        let edit = |lines: &mut Lines| {
-            let mut state = TillState::from_lines(lines);
+        let change = |edit: &mut Edit| {
+            let mut state = TillState::from_table(edit);
             change(&mut state);
-            *lines = state.to_lines();
+            state.write(edit);
         };
-        self.till.change(edit).await
-    }
-
-    fn batch_part(&self, part: usize) -> ShopObject {
-        ShopObject::new(self.objects.clone(), &format!("till-batch-{part}"))
+        Ok(self.till.change(change).await?)
     }
 
     /// Adds tickets to a batch, and forgets those of earlier batches.
     pub(super) async fn add_to_batch(&self, batch_ms: u64, tickets: &[Ticket]) -> Result<(), Problem> {
         let name = batch_ms.to_string();
-        let write = async |part: usize| {
-            let own = tickets
-                .iter()
-                .filter(|ticket| ticket.key.bytes().map(usize::from).sum::<usize>() % BATCH_PARTS == part);
-            let add = |texts: &mut BTreeSet<String>| {
-                if !texts.contains(&name) {
-                    *texts = [name.clone()].into();
-                }
-                texts.extend(own.map(ToString::to_string));
-            };
-            self.batch_part(part).change_texts(add).await
+        let add = |edit: &mut Edit| {
+            let mut texts = batch_texts(edit, &name);
+            texts.extend(tickets.iter().map(ToString::to_string));
+            edit.put_set(&name, &texts);
+            edit.remove_other_sets(&name);
         };
-        try_join_all((0..BATCH_PARTS).map(write)).await.map(drop)
+        Ok(self.batches().change(add).await?)
     }
 
     pub(super) async fn batch(&self, batch_ms: u64) -> Result<Vec<Ticket>, Problem> {
-        let parts = try_join_all((0..BATCH_PARTS).map(async |part| self.batch_part(part).texts().await)).await?;
-        let texts = parts.iter().filter(|texts| texts.contains(&batch_ms.to_string())).flatten();
-        Ok(texts.filter_map(|text| text.parse().ok()).collect())
+        let texts = batch_texts(&self.batches().certain().await?, &batch_ms.to_string());
+        Ok(texts.iter().filter_map(|text| text.parse().ok()).collect())
     }
 
     /// Makes questions of these lines, unless they are open already.
@@ -336,7 +323,7 @@ impl Store {
     }
 
     pub(super) async fn marks(&self, days: BTreeSet<Date>) -> Result<Marks, Problem> {
-        let read = |day| async move { self.day(day).texts().await.map(|texts| (day, texts)) };
+        let read = |day| async move { self.day(day).certain().await.map(|table| (day, table.set(""))) };
         let days: Vec<_> = stream::iter(days).map(read).buffered(CONCURRENCY).try_collect().await?;
         let mut marks = Marks::default();
         for (day, texts) in days {
@@ -354,7 +341,8 @@ impl Store {
             by_day.entry(day).or_default().push((ticket, mark));
         }
         let write = |(day, new): (Date, Vec<(Ticket, Mark)>)| async move {
-            let add = |texts: &mut BTreeSet<String>| {
+            let add = |edit: &mut Edit| {
+                let mut texts = edit.set("");
                 for (ticket, mark) in new {
                     texts.insert(mark.text(&ticket));
                     // These no longer matter, and a day has room for only about 20,000 marks.
@@ -363,9 +351,70 @@ impl Store {
                         texts.remove(&Mark::Dismissed.text(&ticket));
                     }
                 }
+                edit.put_set("", &texts);
             };
-            self.day(day).change_texts(add).await
+            self.day(day).change(add).await
         };
-        stream::iter(by_day).map(write).buffered(CONCURRENCY).try_collect().await
+        Ok(stream::iter(by_day).map(write).buffered(CONCURRENCY).try_collect().await?)
+    }
+}
+
+fn batch_texts(table: &Contents, name: &str) -> BTreeSet<String> {
+    // Releases up to 0.6 stored one set without a name, and the batch's name among its texts.
+    let mut unnamed = table.set("");
+    if !unnamed.remove(name) {
+        unnamed.clear();
+    }
+    &unnamed | &table.set(name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn change(table: &mut Contents, process: u64, change: impl FnOnce(&mut TillState)) {
+        let mut state = TillState::from_table(table);
+        change(&mut state);
+        table.edit_as(process, |edit| state.write(edit)).expect("room");
+    }
+
+    fn ask(state: &mut TillState, key: &str) {
+        let line = serde_json::json!({
+            "key": key, "receipt": "1", "at_ms": 0, "until_ms": 0, "barcode": "", "sku": "", "name": "", "copies": 1, "price": 0, "is_return": false,
+        });
+        state.questions.insert(key.into(), serde_json::from_value::<TillLine>(line).expect("a line").into());
+    }
+
+    fn layout(receipt: &str, used_ms: u64) -> Layout {
+        let columns = SalesColumns { receipt: receipt.into(), ..SalesColumns::default() };
+        Layout { columns, date_order: None, begin_ms: 0, used_ms }
+    }
+
+    #[test]
+    fn an_outdated_frontend_brings_back_no_question_and_replaces_no_other_layout() {
+        let mut one = Contents::default();
+        change(&mut one, 1, |state| ask(state, "answered"));
+        let mut outdated = one.clone();
+        change(&mut one, 2, |state| {
+            state.questions.clear();
+            state.remember(layout("Receipt", 2));
+            state.last_import = Some(LastImport::default());
+        });
+        change(&mut outdated, 3, |state| {
+            ask(state, "new");
+            state.remember(layout("Bon", 3));
+        });
+        one.merge(&outdated);
+        let state = TillState::from_table(&one);
+        assert_eq!(Vec::from_iter(state.questions.keys()), ["new"]);
+        assert_eq!(state.layouts(), [&layout("Bon", 3), &layout("Receipt", 2)]);
+        assert!(state.last_import.is_some());
+    }
+
+    #[test]
+    fn the_batch_of_an_earlier_release_is_read() {
+        let mut table = Contents::default();
+        table.edit_as(1, |edit| edit.put_set("", &["17".into(), "ticket".into()].into())).expect("room");
+        assert_eq!([batch_texts(&table, "17"), batch_texts(&table, "18")], [["ticket".into()].into(), BTreeSet::new()]);
     }
 }
