@@ -4,7 +4,6 @@
 //! contract. The HTTP status always equals `validation_code`.
 
 pub mod carts;
-pub mod wording;
 
 use domain::order::Receipt;
 use domain::tax::TaxClass;
@@ -155,8 +154,7 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// Creates a response with this message, in its released [`wording`].
     pub fn new(validation_code: u16, message: impl Into<String>) -> Self {
-        Self { message: wording::to_released(message.into()), status: "Failed".into(), validation_code }
+        Self { message: message.into(), status: "Failed".into(), validation_code }
     }
 }

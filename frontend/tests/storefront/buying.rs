@@ -57,7 +57,7 @@ async fn a_refusal_has_the_published_message() {
         (
             "id=2",
             503,
-            "The item with id 2 is held by catalogB, which does not answer; try again in a moment".to_owned(),
+            "The item with id 2 is held by catalogB, which is not responding; try again in a moment".to_owned(),
         ),
     ] {
         let answer = stage.get(&format!("/buy?{query}")).await;
@@ -157,7 +157,7 @@ async fn prefetches_and_requests_from_other_sites_buy_nothing() {
         for method in [Method::GET, Method::POST] {
             let answer = Stage::send(stage.request(method.clone(), "/buy?id=1").header(name, value)).await;
             assert_eq!(answer.status, 403, "{method} {name}: {value}");
-            assert_failed(&answer, 403, "buy");
+            assert_failed(&answer, 403, if name.ends_with("Purpose") { "prefetch" } else { "another site" });
             assert_eq!(answer.header("cache-control"), "no-store");
         }
     }

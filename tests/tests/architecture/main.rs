@@ -1,7 +1,6 @@
 //! Checks the dependencies between the crates, and what pure crates may not use. Reads the manifests with cargo.
 
 mod build;
-mod classic_wording;
 mod docs;
 mod layers;
 mod source;

@@ -74,7 +74,7 @@ async fn closed_purchases_need_a_customer_or_a_token() {
 
     let post = |path: &str| visitor.request(Method::POST, path);
     let order = || post("/api/v1/orders").json(&json!({"lines": [{"item": 1, "quantity": 1}]}));
-    visitor.get("/buy?id=1").await.fails(401, "only with a token");
+    visitor.get("/buy?id=1").await.fails(401, "requires a token");
     visitor.send(post("/buy?id=1").bearer_auth("bookend_wrong")).await.fails(401, "wrong");
     visitor.send(order()).await.is_problem(401, "no-token");
     visitor.send(order().bearer_auth(&reader.secret)).await.is_problem(403, "wrong-role");

@@ -121,7 +121,7 @@ async fn a_bad_change_is_refused_by_name_and_changes_nothing() {
     let form = operator.request(Method::PUT, "catalogA", "/item/1").header("Content-Type", "text/plain").body("cost=1");
     Answer::to(form).await.fails(415, "application/json");
     let deleted = Answer::to(operator.request(Method::DELETE, "catalogA", "/item/1")).await;
-    deleted.fails(405, "not possible");
+    deleted.fails(405, "DELETE requests are not allowed");
     assert_eq!(shop.shelf("catalogA").await.expect("listed"), before);
     assert_eq!(shop.shelf("catalogB").await.expect("listed"), before);
 }

@@ -148,9 +148,11 @@ async fn bad_questions_and_bad_buys_are_refused_by_name_and_change_nothing() {
     post("/buy/1", &format!(r#"{{"quantity":1,"padding":"{}"}}"#, "x".repeat(200_000))).await.fails(413, "larger");
     let key = operator.request(Method::POST, "orderA", "/buy/1").header("Idempotency-Key", "x".repeat(256));
     Answer::to(key).await.fails(422, "idempotency-key");
-    for (name, value) in [("Sec-Purpose", "prefetch"), ("Sec-Fetch-Site", "cross-site")] {
+    for (name, value, words) in
+        [("Sec-Purpose", "prefetch", "prefetch"), ("Sec-Fetch-Site", "cross-site", "another site")]
+    {
         let ahead = operator.request(Method::GET, "orderA", "/buy/1").header(name, value);
-        Answer::to(ahead).await.fails(403, "buy");
+        Answer::to(ahead).await.fails(403, words);
     }
     let head = Answer::to(operator.request(Method::HEAD, "orderA", "/buy/1")).await;
     assert!(head.status >= 400, "a HEAD does not buy: {head}");

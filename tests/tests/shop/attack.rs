@@ -205,7 +205,7 @@ async fn forged_or_cross_site_form_buys_nothing() {
         let answer = Answer::to(
             shop.request(Method::POST, "frontend", "/buy").header(more[0].0, more[0].1).form(&[("id", BOOK)]),
         );
-        answer.await.fails(403, "buy");
+        answer.await.fails(403, "another site");
     }
     assert_eq!(shop.sold().await, BTreeMap::new(), "nothing was sold");
     let bought = send_form(&shop, &cookie, &token, &key, &[]).await;

@@ -7,7 +7,7 @@ use tests::{Answer, Cluster, assert_has, assert_lacks, raw};
 
 /// Whether an answer says that the address or the method does not exist.
 fn is_unrouted(answer: &Answer) -> bool {
-    let signs = ["Nothing is found at", "Nothing was found at", "no-such-address"];
+    let signs = ["Nothing was found at", "no-such-address"];
     answer.status == 405 || signs.iter().any(|sign| answer.text.contains(sign))
 }
 
