@@ -1,10 +1,7 @@
 //! Shell quoting, and the files of scripts.
 
-use std::fs::{self, Permissions};
-use std::io::{self, Write as _};
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
-use tempfile::NamedTempFile;
+use std::{fs, io};
 
 /// Quotes a text as one word of a shell command.
 pub(crate) fn quoted(text: &str) -> String {
@@ -23,14 +20,8 @@ pub(crate) fn quoted_path(path: &Path) -> String {
 
 /// Writes a script that only its owner can read and run. It replaces an older one in one step, which may be running.
 pub(crate) fn write_script(path: &Path, text: &str) -> io::Result<()> {
-    let directory = path.parent().unwrap_or(Path::new("/"));
-    fs::create_dir_all(directory)?;
-    let mut draft = NamedTempFile::new_in(directory)?;
-    draft.write_all(text.as_bytes())?;
-    draft.as_file().set_permissions(Permissions::from_mode(0o700))?;
-    draft.as_file().sync_all()?;
-    draft.persist(path)?;
-    Ok(())
+    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    cluster::replace_file(path, text.as_bytes(), 0o700)
 }
 
 #[cfg(test)]

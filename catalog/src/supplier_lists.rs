@@ -1,10 +1,9 @@
 //! Keeps each [`SupplierList`] as a file. Backups omit them: a restore leaves [`SupplierList::lost`] in their place.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::{fs, io};
 use wire::supplier_list::SupplierList;
 
 /// The lists of one catalog replica.
@@ -18,6 +17,10 @@ impl SupplierLists {
     pub fn open(replica_directory: &Path) -> Self {
         let directory = replica_directory.join("suppliers");
         let read = |file: fs::DirEntry| {
+            // A crash may have left the draft of a large list.
+            if file.path().extension().is_some_and(|extension| extension == "draft") {
+                drop(fs::remove_file(file.path()));
+            }
             let key = file.file_name().into_string().ok().filter(|key| SupplierList::is_key(key))?;
             Some((key, SupplierList::from_bytes(fs::read(file.path()).ok()?)?.version_ms()))
         };
@@ -34,17 +37,12 @@ impl SupplierLists {
         tokio::fs::read(self.directory.join(key)).await
     }
 
-    /// Imports take turns, so one draft is enough.
     pub async fn replace(&self, key: String, list: SupplierList) -> io::Result<()> {
         let Self { directory, versions } = self.clone();
         tokio::task::spawn_blocking(move || {
-            let (draft, at_ms) = (directory.join("draft"), list.version_ms());
+            let at_ms = list.version_ms();
             fs::create_dir_all(&directory)?;
-            let mut file = fs::File::create(&draft)?;
-            file.write_all(&list.into_bytes())
-                .and_then(|()| file.sync_all())
-                .inspect_err(|_| drop(fs::remove_file(&draft)))?;
-            fs::rename(draft, directory.join(&key))?;
+            cluster::replace_file(&directory.join(&key), &list.into_bytes(), 0o600)?;
             versions.lock().unwrap_or_else(PoisonError::into_inner).insert(key, at_ms);
             Ok(())
         })

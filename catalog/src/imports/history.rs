@@ -16,10 +16,9 @@ pub(super) fn list_path(upload: &Path) -> PathBuf {
 }
 
 pub(super) async fn save(upload: &Path, status: &Status) -> io::Result<()> {
-    let draft = upload.with_extension("draft");
-    tokio::fs::write(&draft, serde_json::to_vec(status)?).await?;
-    tokio::fs::File::open(&draft).await?.sync_all().await?;
-    tokio::fs::rename(draft, upload.with_extension("json")).await
+    let path = upload.with_extension("json");
+    let json = serde_json::to_vec(status)?;
+    tokio::task::spawn_blocking(move || cluster::replace_file(&path, &json, 0o600)).await?
 }
 
 /// Returns the saved imports with the paths of their uploads, and removes all other files.

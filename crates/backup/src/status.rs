@@ -106,9 +106,8 @@ impl StatusWriter {
     /// If the file can't be written, as on a full disk.
     pub fn update(&mut self, change: impl FnOnce(&mut BackupStatus)) -> io::Result<()> {
         change(&mut self.status);
-        let draft = self.path.with_extension("new");
-        let result = fs::write(&draft, serde_json::to_vec(&self.status)?).and_then(|()| fs::rename(&draft, &self.path));
-        result.map_err(|error| cluster::path_error(&self.path, &error))
+        let json = serde_json::to_vec(&self.status)?;
+        cluster::replace_file(&self.path, &json, 0o600).map_err(|error| cluster::path_error(&self.path, &error))
     }
 }
 

@@ -5,6 +5,7 @@
 //! look up names, and to check whether an address belongs to this machine. It does not know which members are *alive*, and an
 //! address proves nothing: safety depends on the journals alone.
 
+mod atomic_file;
 mod bucket;
 mod host;
 mod line;
@@ -24,6 +25,7 @@ mod shop_mark;
 mod shop_url;
 mod unattended;
 
+pub use atomic_file::{create_file_if_missing, replace_file};
 pub use bucket::{BucketField, BucketSettings, InvalidBucketField};
 pub use host::{Host, NotAHost};
 pub use machines::{Machine, machines};

@@ -3,15 +3,15 @@
 //! There is one token for each purpose, so that each can be replaced alone. Where the file of a purpose is missing, its value
 //! is derived from `cluster.token`, the only token in data of the first release.
 //!
-//! All processes of a new cluster start at the same time, and each may find both files missing. So each writes a complete file
-//! under a unique name and then *links* it to the final name, which succeeds for only one. All then read the final file. The
-//! comparison with a token from a caller is not here, because it must take constant time.
+//! All processes of a new cluster start at the same time, and each may find both files missing. Only one of them succeeds in
+//! creating a file, and all then read that one. The comparison with a token from a caller is not here, because it must take
+//! constant time.
 
-use crate::{Paths, Restore};
+use crate::{Paths, Restore, create_file_if_missing, replace_file};
 use std::fmt::{self, Write as _};
-use std::fs::{self, File, OpenOptions};
-use std::io::{self, Read as _, Write as _};
-use std::os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _};
+use std::fs::{self, File};
+use std::io::{self, Read as _};
+use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
@@ -129,10 +129,9 @@ impl Secrets {
 
 /// Writes a file of [`SECRET_FILES`] in one step, readable for its owner only.
 pub fn write_secret(data_dir: &Path, name: &str, text: &str) -> Result<(), SecretsError> {
-    let (path, draft) = (data_dir.join(name), data_dir.join(format!("{name}.{}.draft", random_hex::<8>()?)));
-    write_new(&draft, text.trim_end()).map_err(|reason| SecretsError::io("write", &draft, reason))?;
-    fs::rename(&draft, &path).map_err(|reason| SecretsError::io("replace", &path, reason))?;
-    sync(data_dir)
+    let path = data_dir.join(name);
+    let line = format!("{}\n", text.trim_end());
+    replace_file(&path, line.as_bytes(), 0o600).map_err(|reason| SecretsError::io("write", &path, reason))
 }
 
 /// A secret that can be replaced.
@@ -270,30 +269,8 @@ fn create_if_missing(
     if path.symlink_metadata().is_ok() {
         return Ok(());
     }
-    let draft = dir.join(format!("{name}.{}.draft", random_hex::<8>()?));
-    let made = write_new(&draft, &text()?).map_err(|reason| SecretsError::io("write", &draft, reason)).and_then(|()| {
-        match fs::hard_link(&draft, &path) {
-            // Another process has created the file first, so that one is used.
-            Err(reason) if reason.kind() == io::ErrorKind::AlreadyExists => Ok(()),
-            linked => linked.map_err(|reason| SecretsError::io("create", &path, reason)),
-        }
-    });
-    // A remaining draft is never read, so this error is ignored.
-    let _ = fs::remove_file(&draft);
-    made?;
-    sync(dir)
-}
-
-/// A secret must survive a power failure, because other processes already use it.
-fn sync(dir: &Path) -> Result<(), SecretsError> {
-    File::open(dir).and_then(|dir| dir.sync_all()).map_err(|reason| SecretsError::io("sync", dir, reason))
-}
-
-fn write_new(path: &Path, text: &str) -> io::Result<()> {
-    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
-    file.write_all(text.as_bytes())?;
-    file.write_all(b"\n")?;
-    file.sync_all()
+    let line = format!("{}\n", text()?);
+    create_file_if_missing(&path, line.as_bytes(), 0o600).map_err(|reason| SecretsError::io("create", &path, reason))
 }
 
 /// Returns the text of a small file without the line end, and its permission bits.

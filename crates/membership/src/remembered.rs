@@ -1,7 +1,7 @@
 //! Saves the last list in a file, so that it is available after a start without ZooKeeper.
 //!
-//! The file is written under another name, synced and renamed, so that it is always complete. Like every list it is only a
-//! hint: without a valid file, the process starts without one. Members that the process does not accept any more are ignored.
+//! Like every list it is only a hint: without a valid file, the process starts without one. Members that the process does not
+//! accept any more are ignored.
 
 use crate::accepted::AcceptedReplicas;
 use crate::boot::BootId;
@@ -10,7 +10,7 @@ use crate::view::{ListedMember, Source, View};
 use cluster::ClusterId;
 use serde::{Deserialize, Serialize};
 use std::fs::{self, File};
-use std::io::{self, Read as _, Write as _};
+use std::io::{self, Read as _};
 use std::path::Path;
 
 /// Maximum length of a valid file, in bytes.
@@ -69,15 +69,8 @@ pub(crate) fn save(path: &Path, cluster: ClusterId, view: &View) -> io::Result<(
     };
     let members = view.members.iter().map(entry).collect();
     let list = List { cluster: cluster.to_string(), since_ms: view.since_ms, members };
-    let directory = path.parent().filter(|directory| !directory.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    fs::create_dir_all(directory)?;
-    let draft = path.with_extension("draft");
-    let mut file = File::create(&draft)?;
-    file.write_all(&serde_json::to_vec(&list)?)?;
-    file.sync_all()?;
-    fs::rename(&draft, path)?;
-    // The rename is durable only after a sync of the directory.
-    File::open(directory)?.sync_all()
+    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    cluster::replace_file(path, &serde_json::to_vec(&list)?, 0o600)
 }
 
 #[cfg(test)]

@@ -40,12 +40,9 @@ impl Records {
 
     /// Replaces a record in one step.
     pub fn write(&self, name: &str, record: &impl Serialize) -> Result<(), Failure> {
-        let path = self.0.join(name);
-        let draft = path.with_extension("new");
         let write = || {
             fs::create_dir_all(&self.0)?;
-            fs::write(&draft, serde_json::to_vec(record)?)?;
-            fs::rename(&draft, &path)
+            cluster::replace_file(&self.0.join(name), &serde_json::to_vec(record)?, 0o600)
         };
         write().map_err(|error| self.failure(&error))
     }

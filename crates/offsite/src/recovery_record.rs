@@ -5,7 +5,6 @@ use crate::job::Target;
 use cluster::Paths;
 use serde::{Deserialize, Serialize};
 use std::{fs, io};
-use tempfile::NamedTempFile;
 
 /// In the data directory, but not in its folder `offsite`, which may be deleted.
 const FILE: &str = "recovery-record.json";
@@ -41,12 +40,8 @@ impl RecoveryRecord {
 
     /// Stores the record. An assumed one never replaces another.
     pub fn write(&self, paths: &Paths) -> io::Result<()> {
-        let file = NamedTempFile::new_in(paths.root())?;
-        serde_json::to_writer(&file, self)?;
-        file.as_file().sync_all()?;
-        let path = paths.root().join(FILE);
-        let result = if self.is_assumed { file.persist_noclobber(path) } else { file.persist(path) };
-        result.map(drop).map_err(io::Error::from)
+        let write = if self.is_assumed { cluster::create_file_if_missing } else { cluster::replace_file };
+        write(&paths.root().join(FILE), &serde_json::to_vec(self)?, 0o600)
     }
 }
 

@@ -60,10 +60,7 @@ async fn confirm(_: Insider, Json(confirmed): Json<ClockJump>) -> HttpResponse {
 
 fn record(file: &Path, jump: Option<ClockJump>) -> io::Result<()> {
     let Some(jump) = jump else { return if file.exists() { fs::remove_file(file) } else { Ok(()) } };
-    // All replicas of the machine write it.
-    let draft = file.with_extension(uuid::Uuid::new_v4().to_string());
-    let result = fs::write(&draft, serde_json::to_vec(&jump)?).and_then(|()| fs::rename(&draft, file));
-    result.inspect_err(|_| drop(fs::remove_file(&draft)))
+    cluster::replace_file(file, &serde_json::to_vec(&jump)?, 0o600)
 }
 
 /// Reads again if the process was suspended between the two clocks.

@@ -17,11 +17,10 @@ use serve::endpoint::{Endpoint, internal};
 use serve::input::Json;
 use shop::orders::payment_provider::Status;
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::{self, Write as _};
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use std::{fs, io};
 use text::Language;
 use wire::paths;
 
@@ -166,9 +165,5 @@ impl RecordFile {
 
 fn write(path: &Path, record: &Record) -> io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
-    let draft = path.with_extension("new");
-    let mut file = File::create(&draft)?;
-    file.write_all(&serde_json::to_vec(record)?)?;
-    file.sync_all()?;
-    fs::rename(draft, path)
+    cluster::replace_file(path, &serde_json::to_vec(record)?, 0o600)
 }

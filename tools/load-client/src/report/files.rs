@@ -3,9 +3,8 @@
 use super::page;
 use crate::outcome::Outcome;
 use serde::Serialize;
-use std::fs::{self, File};
-use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 /// The paths of a written report.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,24 +52,8 @@ fn stem(scenario: &str) -> String {
     if plain.is_empty() { "run".to_owned() } else { plain }
 }
 
-/// Replaces the content of `path` atomically: readers see either the old file or the new one.
 fn replace(path: &Path, content: &[u8]) -> io::Result<()> {
-    let mut temporary = path.as_os_str().to_owned();
-    temporary.push(format!(".{}.part", std::process::id()));
-    let temporary = PathBuf::from(temporary);
-    let done = write_synced(&temporary, content).and_then(|()| fs::rename(&temporary, path));
-    done.map_err(|error| {
-        // A remaining temporary file does no harm, so only the first error is reported.
-        drop(fs::remove_file(&temporary));
-        with_path(path, &error)
-    })
-}
-
-/// Writes a new file and syncs it, so that the rename can't reach the disk before the content.
-fn write_synced(path: &Path, content: &[u8]) -> io::Result<()> {
-    let mut file = File::create(path)?;
-    file.write_all(content)?;
-    file.sync_all()
+    cluster::replace_file(path, content, 0o666).map_err(|error| with_path(path, &error))
 }
 
 /// Adds the path to an error.
