@@ -1,6 +1,5 @@
 //! The visible content of an object, as read and written by callers: plain values, without dots, actors or stamps.
 
-use crate::whole;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[serde(deny_unknown_fields)]
 pub struct Line {
     /// The count, at least 1.
-    #[serde(deserialize_with = "whole")]
+    #[serde(deserialize_with = "domain::whole::number")]
     pub count: i64,
     /// Its fields by name. A single field can't be removed; an empty text is a value like any other.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]

@@ -34,7 +34,6 @@ mod limits;
 mod lww;
 mod object;
 mod version;
-mod whole;
 
 pub use actor::{Actor, BadActor, Dot};
 pub use content::{Content, Line, Lines};
@@ -47,4 +46,3 @@ pub use limits::{Limits, TooLarge};
 pub use lww::ElementSet;
 pub use object::{Object, OtherType, PutError};
 pub use version::{BadVersion, MAX, MAX_ACTORS, VersionVector};
-pub use whole::whole;

@@ -1,20 +1,53 @@
-//! Reads ids and quantities from every JSON form of a whole number, such as `2.0`: see [`crdt::whole`].
+//! Reads whole numbers from every JSON form: `2.0` is the number 2, and some clients can't write it differently.
 //!
 //! For `#[serde(deserialize_with = "…")]` in request bodies of API clients.
 
 use crate::{ItemId, NotValid, Quantity};
-use crdt::whole;
-use serde::{Deserializer, de::Error};
+use serde::de::{Deserializer, Error, Unexpected, Visitor};
+use std::fmt;
+
+struct Whole;
+
+impl Visitor<'_> for Whole {
+    type Value = i64;
+
+    fn expecting(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.write_str("a whole number")
+    }
+
+    fn visit_i64<E: Error>(self, number: i64) -> Result<i64, E> {
+        Ok(number)
+    }
+
+    fn visit_u64<E: Error>(self, number: u64) -> Result<i64, E> {
+        number.try_into().map_err(|_| E::invalid_value(Unexpected::Unsigned(number), &self))
+    }
+
+    fn visit_f64<E: Error>(self, number: f64) -> Result<i64, E> {
+        // In this range a float represents every whole number exactly.
+        if number.fract() == 0.0 && number.abs() <= 9_007_199_254_740_991.0 {
+            #[expect(clippy::cast_possible_truncation, reason = "it is whole and exact in both types")]
+            return Ok(number as i64);
+        }
+        Err(E::invalid_value(Unexpected::Float(number), &self))
+    }
+}
+
+/// Reads a whole number in any JSON form.
+pub fn number<'de, D: Deserializer<'de>>(from: D) -> Result<i64, D::Error> {
+    // `deserialize_i64` would refuse floats inside a tagged enum before the visitor gets them.
+    from.deserialize_any(Whole)
+}
 
 /// Reads the id of a book.
 pub fn item<'de, D: Deserializer<'de>>(from: D) -> Result<ItemId, D::Error> {
-    let item = u32::try_from(whole(from)?).map(ItemId);
+    let item = u32::try_from(number(from)?).map(ItemId);
     item.map_err(|_| D::Error::custom(NotValid("an item's id must be a whole number from 0 to 4294967295")))
 }
 
 pub fn quantity<'de, D: Deserializer<'de>>(from: D) -> Result<Quantity, D::Error> {
     // A negative number is as invalid as 0.
-    u64::try_from(whole(from)?).unwrap_or(0).try_into().map_err(D::Error::custom)
+    u64::try_from(number(from)?).unwrap_or(0).try_into().map_err(D::Error::custom)
 }
 
 #[cfg(test)]

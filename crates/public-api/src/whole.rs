@@ -1,6 +1,6 @@
 //! Reads maps of numbers that accept every JSON form of a whole number, such as `2.0`.
 
-use crdt::{Actor, VersionVector, whole};
+use crdt::{Actor, VersionVector};
 use domain::Quantity;
 use serde::{Deserialize, Deserializer, de::Error};
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ pub(crate) fn quantities<'de, D: Deserializer<'de>>(from: D) -> Result<BTreeMap<
 
 pub(crate) fn version<'de, D: Deserializer<'de>>(from: D) -> Result<VersionVector, D::Error> {
     #[derive(Deserialize)]
-    struct Number(#[serde(deserialize_with = "whole")] i64);
+    struct Number(#[serde(deserialize_with = "domain::whole::number")] i64);
 
     let numbers = BTreeMap::<Actor, Number>::deserialize(from)?;
     // A negative number is as invalid as 0.

@@ -315,7 +315,7 @@ pub(crate) struct ReceivedBook {
 
 /// Reads every JSON form of a whole number, such as `2.0`.
 pub(super) fn whole<'de, D: Deserializer<'de>>(from: D) -> Result<u32, D::Error> {
-    u32::try_from(crdt::whole(from)?).map_err(|_| D::Error::custom("the number is negative or too large"))
+    u32::try_from(domain::whole::number(from)?).map_err(|_| D::Error::custom("the number is negative or too large"))
 }
 
 pub(super) fn whole_or_null<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::Error> {

@@ -38,7 +38,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
 #[serde(deny_unknown_fields)]
 pub(crate) struct StockCorrection {
     /// The copies to add; negative to remove available ones.
-    #[serde(deserialize_with = "crdt::whole")]
+    #[serde(deserialize_with = "domain::whole::number")]
     #[schema(minimum = -9999, maximum = 9999)]
     copies: i64,
 }
