@@ -22,6 +22,7 @@ use backup::{Header, PrivateKeys};
 use catalog::LaterSales;
 use clap::Args;
 use cluster::{ClusterId, Restore, Roster, Tier};
+use domain::MINUTE_MS;
 use futures::future::join_all;
 use input::{Input, Summary};
 use load::{Loaded, Targets};
@@ -42,7 +43,7 @@ const ORIGINAL_ENV_CFG: &str = "env.cfg.from-backup";
 /// Far more than a recovery file has.
 const MAX_RECOVERY_BYTES: u64 = 64 << 10;
 /// A shop whose last file is younger than this may still be open.
-const RECENT_MS: u64 = 5 * 60 * 1000;
+const RECENT_MS: u64 = 5 * MINUTE_MS;
 
 pub(crate) const AFTER_RESTORE: &str = "
 What happened after the backup is not in the shop:
@@ -355,8 +356,8 @@ pub(crate) fn time(at_ms: u64) -> String {
 pub(crate) fn moment(at_ms: u64) -> String {
     let time = time(at_ms);
     match clock::now_ms().checked_sub(at_ms) {
-        Some(age_ms) if age_ms < 60_000 => format!("{time}, less than a minute ago"),
-        Some(age_ms) => format!("{time}, {} ago", humantime::format_duration(Duration::from_mins(age_ms / 60_000))),
+        Some(age_ms) if age_ms < MINUTE_MS => format!("{time}, less than a minute ago"),
+        Some(age_ms) => format!("{time}, {} ago", humantime::format_duration(Duration::from_mins(age_ms / MINUTE_MS))),
         None => format!(
             "{time}, which is in the future. If the clock was wrong when it was made, another backup may be newer. \
              If this machine's clock is behind, correct it, or order numbers may be issued twice"

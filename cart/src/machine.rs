@@ -2,7 +2,7 @@
 
 use crate::layout_status::{Identity, LayoutError, LayoutEvent, LayoutStatus};
 use crdt::{Actor, Content, Context, CounterMap, ElementSet, Limits, Object};
-use domain::ItemId;
+use domain::{DAY_MS, ItemId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use wire::cart::{CATEGORY, DeleteRequest, Digest, Epoch, GUEST_DAYS, Key, Merged, Places};
@@ -209,7 +209,7 @@ pub(crate) fn unused_since(key: &Key, object: &Object, now_ms: u64) -> Option<u6
     if key.kind() == "cart" && object.has_no_visible_content() {
         Some(now_ms)
     } else {
-        (key.is_cart_of_guest() && has_only_books()).then(|| now_ms + u64::from(GUEST_DAYS) * 24 * 60 * 60 * 1000)
+        (key.is_cart_of_guest() && has_only_books()).then(|| now_ms + u64::from(GUEST_DAYS) * DAY_MS)
     }
 }
 

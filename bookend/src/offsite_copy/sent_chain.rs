@@ -4,17 +4,18 @@
 
 use crate::back_up::ChangeCursors;
 use backup::{Header, Part, Row};
+use domain::{DAY_MS, MINUTE_MS};
 use journal::Heads;
 use offsite::names::FileName;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// A chain with increments gets a new base after this time.
-const MAX_AGE_MS: u64 = 24 * 60 * 60 * 1000;
+const MAX_AGE_MS: u64 = DAY_MS;
 /// A chain with fewer files is compared with the bucket before each upload. The list of a longer one would be most of the traffic.
 const SHORT_CHAIN: u32 = 100;
 /// Time between two comparisons of a longer chain.
-const COMPARE_INTERVAL_MS: u64 = 5 * 60 * 1000;
+const COMPARE_INTERVAL_MS: u64 = 5 * MINUTE_MS;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct SentChain {

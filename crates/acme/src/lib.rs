@@ -20,7 +20,7 @@ use std::io;
 use std::time::{Duration, UNIX_EPOCH};
 
 /// Maximum time between two looks at the files. Another process may have changed them, or the clock may have been set.
-const CHECK_INTERVAL_MS: u64 = 60_000;
+const CHECK_INTERVAL_MS: u64 = domain::MINUTE_MS;
 
 /// The certificate of one name from one authority.
 #[derive(Clone, Debug)]

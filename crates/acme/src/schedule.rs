@@ -3,12 +3,10 @@
 //! Let's Encrypt allows five failed validations an hour, and five certificates a week for one name
 //! (<https://letsencrypt.org/docs/rate-limits/>). The shop leaves one of each for another program, or for a restore elsewhere.
 
+use domain::{DAY_MS, HOUR_MS, MINUTE_MS};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
-const MINUTE_MS: u64 = 60_000;
-const HOUR_MS: u64 = 60 * MINUTE_MS;
-const DAY_MS: u64 = 24 * HOUR_MS;
 /// Maximum attempts in an hour, and certificates in a week.
 const LIMIT: usize = 4;
 /// The pause after so many failures in a row.

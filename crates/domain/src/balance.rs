@@ -16,13 +16,13 @@
 pub mod history;
 
 use crate::gift_card::CodeEnding;
-use crate::{NotValid, OperatorName, OrderId, OrderNumber, Problem, ProblemKind, range};
+use crate::{DAY_MS, NotValid, OperatorName, OrderId, OrderNumber, Problem, ProblemKind, range};
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
 use uuid::Uuid;
 
 /// How long an expired card can be used again after a refund to it, in milliseconds: 30 days.
-const REFUND_GRACE_MS: u64 = 30 * 24 * 60 * 60 * 1000;
+const REFUND_GRACE_MS: u64 = 30 * DAY_MS;
 
 /// A keyed hash of a code. It does not reveal the code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

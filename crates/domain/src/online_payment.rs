@@ -13,7 +13,7 @@ use std::cmp::Reverse;
 use std::fmt;
 
 /// The time from an order to the end of its payment page, in milliseconds.
-pub const PAYMENT_WINDOW_MS: u64 = 60 * 60 * 1000;
+pub const PAYMENT_WINDOW_MS: u64 = crate::HOUR_MS;
 
 /// The provider's id of a session, a payment or a refund.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! A line of a till's sales file. `frontend/shop/src/buying/till.rs` explains what becomes of it.
 
 use crate::code::Code;
-use crate::{Isbn, Money};
+use crate::{Isbn, MINUTE_MS, Money};
 use serde::{Deserialize, Serialize};
 
 /// Copies of one article on one receipt. Open questions store these values.
@@ -43,6 +43,6 @@ impl TillLine {
 
     /// Whether the file names only its day.
     pub const fn lacks_time(&self) -> bool {
-        self.until_ms > self.at_ms + 60_000
+        self.until_ms > self.at_ms + MINUTE_MS
     }
 }

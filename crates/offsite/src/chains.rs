@@ -1,10 +1,9 @@
 //! Decides from the names of the files which ones a restore reads, and which ones are deleted. Pure.
 
 use crate::names::{Chain, FileHash, FileName};
+use domain::DAY_MS;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-
-const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// Orders the states of a shop. All that a restored shop sends is newer than the files of the server that it has replaced.
 pub const fn rank(file: &FileName) -> (u64, u64, u32) {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// S3 refuses a signature whose time is 15 minutes off. A smaller difference is reported too, because the request has failed.
-const MAX_CLOCK_OFFSET_MS: u64 = 10 * 60 * 1000;
+const MAX_CLOCK_OFFSET_MS: u64 = 10 * domain::MINUTE_MS;
 /// Maximum characters that are quoted from an answer.
 const MAX_QUOTE: usize = 200;
 /// Errors after which the same request may succeed, whatever their status.

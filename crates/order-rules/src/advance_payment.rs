@@ -12,15 +12,14 @@
 //!
 //! An order that is not collected lapses in the same way (`uncollected.rs`).
 
-use crate::tasks::DAY_MS;
 use crate::{balances, online_payment};
-use domain::Fulfilment;
 use domain::billing::signed;
 use domain::event::{Mail, MailOutcome};
 use domain::order::Order;
+use domain::{DAY_MS, Fulfilment, MINUTE_MS};
 
 /// Delay of a lapse. The catalog stamps the cancellation by its own clock, and [`has_lapsed`] needs that after the deadline.
-pub(crate) const CLOCK_MARGIN_MS: u64 = 60_000;
+pub(crate) const CLOCK_MARGIN_MS: u64 = MINUTE_MS;
 /// Time in which staff can record the right amount after they have reversed a wrong one.
 const REVERSAL_GRACE_MS: u64 = DAY_MS;
 

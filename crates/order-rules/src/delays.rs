@@ -3,7 +3,7 @@
 use crate::long_waits::is_later_order_due;
 use crate::online_payment::is_undecided;
 use crate::split_delivery;
-use crate::tasks::{DAY_MS, Task};
+use crate::tasks::Task;
 use domain::booking::Direction;
 use domain::calendar::{Date, Zone, add_days};
 use domain::customer::{SealedCustomer, Terms};
@@ -15,7 +15,7 @@ use domain::fulfilment::Remainder;
 use domain::order::{Order, Purchase};
 use domain::sale::{Line, QuoteLine, SoldLine};
 use domain::waiting::{AwaitedLine, Expectation};
-use domain::{Fulfilment, ItemId};
+use domain::{DAY_MS, Fulfilment, HOUR_MS, ItemId};
 use std::collections::BTreeMap;
 
 /// Days after which staff should ask about a book without a date.
@@ -23,7 +23,7 @@ const UNDATED_DAYS: i32 = 30;
 /// Minimum time between two mails about new dates.
 const ANNOUNCEMENT_GAP_MS: u64 = 7 * DAY_MS;
 /// Time after such a mail in which another date puts a slip right, and is mailed at once.
-const SLIP_MS: u64 = DAY_MS / 24;
+const SLIP_MS: u64 = HOUR_MS;
 
 /// The last day on which the missing copies of a book are in time; `None` if none are missing.
 pub fn last_day(order: &Order, item: ItemId, zone: &Zone) -> Option<Date> {

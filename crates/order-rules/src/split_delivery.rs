@@ -10,10 +10,10 @@ use crate::events::with_event;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
-use domain::{Fulfilment, Money, OrderNumber};
+use domain::{Fulfilment, MINUTE_MS, Money, OrderNumber};
 
 /// A cancellation that comes this long after the customer's request has another cause.
-const MAX_ANSWER_MS: u64 = 10 * 60 * 1000;
+const MAX_ANSWER_MS: u64 = 10 * MINUTE_MS;
 
 /// At whose wish a part is cancelled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,24 +8,23 @@ pub mod shop_mails;
 
 use crate::unpaid::is_fake;
 use crate::{advance_payment, balances, conflicts, delays, long_waits, online_payment, put_aside, uncollected};
+pub use domain::DAY_MS;
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::{Direction, Method, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::follow_up::ShopMail;
 use domain::online_payment::PaymentEvent;
 use domain::order::Order;
-use domain::{Fulfilment, ItemId};
+use domain::{Fulfilment, ItemId, MINUTE_MS, WEEK_MS};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// One day in milliseconds.
-pub const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// Time for which a mail waits for a document that is due. The request that made it due is usually issuing it.
 const DOCUMENT_WAIT_MS: u64 = 3_000;
 /// Time for which the first mail waits for an online payment. Most customers pay within it, and need no warning.
-pub const PAYMENT_WAIT_MS: u64 = 10 * 60 * 1000;
+pub const PAYMENT_WAIT_MS: u64 = 10 * MINUTE_MS;
 /// Retention of a customer's data after the last activity of a completed order.
-const CUSTOMER_RETENTION_MS: u64 = 8 * 7 * DAY_MS;
+const CUSTOMER_RETENTION_MS: u64 = 8 * WEEK_MS;
 /// The longest year, so that no address on an invoice is erased early.
 const YEAR_MS: u64 = 366 * DAY_MS;
 

@@ -9,7 +9,7 @@ mod payments;
 use crate::events::EventRequest;
 use crate::ledger::{Ledger, Op, join, sale_of};
 use crate::report::{Period, Report};
-use crate::tasks::{DAY_MS, Task, ToDo, mails, tasks};
+use crate::tasks::{Task, ToDo, mails, tasks};
 use crate::withdrawals::WithdrawalRequest;
 use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, Hold, Letterhead};
@@ -18,7 +18,7 @@ use domain::event::{Disposal, Event, EventKind, MailOutcome, Return};
 use domain::fulfilment::Remainder;
 use domain::mail_detail::MailDetail;
 use domain::order::Order;
-use domain::{Fulfilment, ItemId, OperatorName, Quantity};
+use domain::{DAY_MS, Fulfilment, ItemId, OperatorName, Quantity};
 use journal::ActorId;
 use serde_json::json;
 

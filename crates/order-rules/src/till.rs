@@ -8,15 +8,14 @@ use domain::code::label_code;
 use domain::offers::{self, StockedOffer};
 use domain::order::Order;
 use domain::till::TillLine;
-use domain::{Fulfilment, ItemId, ItemState, OrderNumber};
+use domain::{DAY_MS, Fulfilment, HOUR_MS, ItemId, ItemState, OrderNumber};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-const HOUR_MS: u64 = 60 * 60 * 1000;
 /// How long before ringing a book up staff may have recorded it in the shop. It also covers a till whose clock is wrong.
 const EARLY_MS: u64 = HOUR_MS;
 /// How long afterwards they may scan a sale or record a payment.
-const LATE_MS: u64 = 24 * HOUR_MS;
+const LATE_MS: u64 = DAY_MS;
 /// The days after which they may still mark an order as collected: Saturday's on Monday.
 pub const LATE_DAYS: u8 = 3;
 

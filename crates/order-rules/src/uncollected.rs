@@ -4,10 +4,9 @@
 //! decides the handover, so an order never has both.
 
 use crate::advance_payment::{CLOCK_MARGIN_MS, reversal_grace_ends_ms, was_unpaid_at};
-use crate::tasks::DAY_MS;
-use domain::Fulfilment;
 use domain::event::EventKind;
 use domain::order::Order;
+use domain::{DAY_MS, Fulfilment};
 
 /// When a collection was packed, in Unix milliseconds. `None` also if staff keep it, or the customer has withdrawn from it.
 fn waits_since_ms(order: &Order) -> Option<u64> {

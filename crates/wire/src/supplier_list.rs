@@ -8,7 +8,7 @@
 
 use domain::calendar::Date;
 use domain::supply::Availability;
-use domain::{Isbn, ItemId, Money};
+use domain::{HOUR_MS, Isbn, ItemId, Money};
 
 const HEADER_BYTES: usize = 8;
 const ENTRY_BYTES: usize = 12;
@@ -39,7 +39,7 @@ impl SupplierList {
     pub const MAX_TITLES: usize = 5_000_000;
     pub const MAX_BYTES: usize = HEADER_BYTES + (FACTS + Self::MAX_TITLES) * ENTRY_BYTES;
     /// A list from further in the future was imported with a wrong clock, and would hide all later ones.
-    pub const MAX_AHEAD_MS: u64 = 3_600_000;
+    pub const MAX_AHEAD_MS: u64 = HOUR_MS;
 
     /// The name of a supplier's list in paths and files.
     pub fn key(supplier: &str) -> String {

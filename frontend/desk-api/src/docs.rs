@@ -9,7 +9,7 @@ use super::{bodies, books, corrections, gift_cards, prices, returns, stock, till
 use domain::billing::DocumentKind;
 use domain::booking::{Direction, Method};
 use domain::shortfall::not_enough;
-use domain::{Fulfilment, ItemId, OrderNumber, Problem, ProblemKind};
+use domain::{Fulfilment, HOUR_MS, ItemId, OrderNumber, Problem, ProblemKind};
 use public_api::tax::OrderTax;
 use public_api::v1::OrderTracking;
 use serde_json::json;
@@ -54,7 +54,7 @@ pub(super) fn example_order() -> DeskOrder {
         amount_cents: 2140,
         method: Some(Method::Transfer),
         reference: None,
-        recorded_ms: CREATED_MS + 3_600_000,
+        recorded_ms: CREATED_MS + HOUR_MS,
         reversed_ms: None,
     };
     let invoice = DeskDocument {

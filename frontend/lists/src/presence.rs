@@ -9,7 +9,7 @@ use std::time::Duration;
 use uuid::Uuid;
 
 /// How long a browser counts after its last poll, in milliseconds. Longer than the pause between two polls.
-const BROWSER_TTL_MS: u64 = 60_000;
+const BROWSER_TTL_MS: u64 = domain::MINUTE_MS;
 /// How long a list is kept after its last poll.
 const LIST_TTL: Duration = Duration::from_millis(BROWSER_TTL_MS);
 /// Maximum lists that are counted at the same time.

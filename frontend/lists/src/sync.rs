@@ -8,7 +8,7 @@ use public_api::v1::{LIST_LIMITS, ListSync, ListSynced};
 use wire::cart::is_browser_actor;
 
 /// Maximum lead of a browser's clock, in milliseconds. A field with a stamp far in the future could not be changed by others.
-const MAX_CLOCK_LEAD_MS: u64 = 5 * 60 * 1000;
+const MAX_CLOCK_LEAD_MS: u64 = 5 * domain::MINUTE_MS;
 
 /// Why a browser's edits are rejected. The message starts with the field.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

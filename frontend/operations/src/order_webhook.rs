@@ -9,7 +9,7 @@ use crate::Config;
 use crate::alarms::webhook::{CallFailure, Webhooks};
 use crate::frontends::Frontends;
 use cluster::WebhookSettings;
-use domain::Problem;
+use domain::{MINUTE_MS, Problem};
 use message::Message;
 use order_rules::tasks::last_activity_ms;
 use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
@@ -31,7 +31,7 @@ const OUTAGE_PAUSE: Duration = Duration::from_secs(5);
 /// Orders that are read at once.
 const BATCH: u32 = 100;
 /// A new address also hears of the orders that changed shortly before, as clocks differ and `env.cfg` is read only now and then.
-const LOOK_BACK_MS: u64 = 60_000;
+const LOOK_BACK_MS: u64 = MINUTE_MS;
 /// The status with which a receiver asks for no more messages.
 const GONE: u16 = 410;
 

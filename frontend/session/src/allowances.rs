@@ -11,10 +11,9 @@
 //!    is in `frontend/shop/src/orders/visitor_limits.rs`.
 //! 3. Staff mark a fake order with an event before they cancel it, so that it sends no emails (`crates/order-rules/src/unpaid.rs`).
 
-use domain::{OrderId, VisitorLimit};
+use domain::{DAY_MS, OrderId, VisitorLimit};
 use std::collections::{BTreeSet, VecDeque};
 
-const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// Maximum entries. The oldest one goes first, so a visitor needs hundreds of addresses to push their own out.
 const MAX_ENTRIES: usize = 20_000;
 /// Mailboxes that one network may name in a day, however few copies it may order.

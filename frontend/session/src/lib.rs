@@ -16,8 +16,8 @@ mod seen;
 use crate::seal::{Purpose, Seal};
 use actix_web::cookie::time::Duration;
 use actix_web::cookie::{Cookie, SameSite};
-use domain::Buyer;
 use domain::order::Order;
+use domain::{Buyer, DAY_S, HOUR_S};
 use uuid::Uuid;
 use wire::cart::{GUEST_DAYS, new_session_id};
 
@@ -30,9 +30,9 @@ pub const COOKIE: &str = "bookend";
 /// Lifetime of the cookie after the last answer that set it. Until then a guest finds their cart again.
 const COOKIE_LIFETIME: Duration = Duration::days(GUEST_DAYS as i64);
 /// Maximum time that a member stays signed in, in seconds. An account remembers a sign-out for so long.
-pub const MAX_SIGNED_IN_S: u64 = 30 * 24 * 60 * 60;
+pub const MAX_SIGNED_IN_S: u64 = 30 * DAY_S;
 /// Time after signing in during which a guest's cart is merged again, in seconds. Replicas that were down are back by then.
-const MERGE_AGAIN_S: u64 = 60 * 60;
+const MERGE_AGAIN_S: u64 = HOUR_S;
 /// Maximum units in the cart that the session counts.
 const MAX_COUNTED_UNITS: u8 = 254;
 /// Maximum guests whose carts wait to be merged, or whose orders are listed.

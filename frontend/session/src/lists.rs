@@ -71,7 +71,7 @@ impl ListCookie {
 }
 
 fn day(now_s: u64) -> u16 {
-    u16::try_from(now_s / (24 * 60 * 60)).unwrap_or(u16::MAX)
+    u16::try_from(now_s / domain::DAY_S).unwrap_or(u16::MAX)
 }
 
 impl Signer {

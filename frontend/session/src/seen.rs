@@ -12,7 +12,7 @@ use journal::ActorId;
 /// Maximum books that are remembered, the newest ones. A longer last order is remembered as a whole.
 pub(crate) const MAX_BOOKS: usize = 8;
 /// Time for which a book is remembered, in seconds. By then every replica that can learn of the sale has caught up.
-pub(crate) const REMEMBERED_S: u64 = 30 * 60;
+pub(crate) const REMEMBERED_S: u64 = 30 * domain::MINUTE_S;
 /// Maximum actors in one cookie; a shop has a handful.
 const MAX_ACTORS: usize = 64;
 

@@ -10,7 +10,7 @@ use tests::service::{STOCK, Service, TASK_TIMEOUT};
 use tests::trade::{EMAIL, PlacedOrder};
 use tests::{Cluster, Customer, ShiftedClock, assert_lacks_wording, hidden, wait_until};
 
-const YEAR_S: i64 = 365 * 24 * 3600;
+const YEAR_S: i64 = 365 * domain::DAY_S.cast_signed();
 
 /// Sets the clock, and signs in again.
 async fn set_clock(service: &mut Service, clock: &ShiftedClock, offset_s: i64) {

@@ -1,7 +1,7 @@
 //! A week in a shop that imports its till's sales, against a model of what is really on the shelves.
 
-use domain::Isbn;
 use domain::calendar::Zone;
+use domain::{DAY_MS, HOUR_MS, Isbn, MINUTE_MS};
 use rand::rngs::SmallRng;
 use rand::{RngExt as _, SeedableRng as _};
 use reqwest::Method;
@@ -16,7 +16,6 @@ use tests::till::{LONG_AGO, PAGE, Question, SQUARE, import, square_row};
 use tests::{ApiClient, Cluster, Customer, ShiftedClock, assert_has, wait_until};
 
 const SEED: u64 = 99;
-const MINUTE_MS: u64 = 60_000;
 /// Books 1 to 5 have few copies. The last one is that of a signing.
 const BOOKS: usize = 6;
 const SIGNED_COPIES: u64 = 250;
@@ -196,7 +195,7 @@ async fn assert_exact_after_a_week(events: u64) -> BTreeMap<&'static str, u32> {
 
     let first_ms = Zone::UTC.end_ms(Zone::UTC.day(real_ms()));
     for day in 0..7 {
-        let midnight_ms = first_ms + day * 24 * 60 * MINUTE_MS;
+        let midnight_ms = first_ms + day * DAY_MS;
         for step in 0..events {
             week.set_clock(midnight_ms + (9 * 60 + step * 30) * MINUTE_MS);
             week.act().await;
@@ -206,7 +205,7 @@ async fn assert_exact_after_a_week(events: u64) -> BTreeMap<&'static str, u32> {
         if day == 3 {
             week.kill_an_import(&desk).await;
         } else if day != 1 {
-            import(&desk, &week.file_since(midnight_ms - 36 * 60 * MINUTE_MS)).await;
+            import(&desk, &week.file_since(midnight_ms - 36 * HOUR_MS)).await;
         }
         // Some questions stay open overnight.
         if day % 2 == 0 && day > 0 {

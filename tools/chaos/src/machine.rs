@@ -9,6 +9,7 @@ pub(crate) use shop::MachineShop;
 
 use crate::error::{ChaosError, While as _};
 use crate::judge::machine::{MachineRecord, MachineState, Visit};
+use domain::{DAY_S, HOUR_S};
 use rand::SeedableRng as _;
 use rand::rngs::StdRng;
 use rand::seq::{IndexedRandom as _, SliceRandom as _};
@@ -18,8 +19,7 @@ use std::time::{Duration, Instant};
 const PAUSE: Duration = Duration::from_millis(500);
 /// Maximum time until the shop is whole again after a fault.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(45);
-const HOUR_S: i64 = 3600;
-const YEAR_S: i64 = 365 * 24 * HOUR_S;
+const YEAR_S: i64 = 365 * DAY_S.cast_signed();
 
 #[derive(Clone, Copy)]
 enum MachineFault {
@@ -48,7 +48,7 @@ pub(crate) async fn run(shop: MachineShop, seed: u64, is_over: impl Fn() -> bool
                 MachineFault::FullDisk => {
                     run.fill_disk(shop::REPLICAS[1..].choose(&mut random).unwrap_or(&"orderA")).await?;
                 }
-                MachineFault::ClockBack => run.set_clock(MachineState::ClockBack, -HOUR_S, 2).await?,
+                MachineFault::ClockBack => run.set_clock(MachineState::ClockBack, -HOUR_S.cast_signed(), 2).await?,
                 MachineFault::ClockAhead => run.set_clock(MachineState::ClockAhead, YEAR_S, 4).await?,
             }
             run.wait_for_recovery().await?;

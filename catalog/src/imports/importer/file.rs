@@ -6,15 +6,13 @@ use crate::imports::{BATCH, CheckedFile, Plan, Tally, is_address, part};
 use book_files::Pictures;
 use domain::message::{ListNote, Message};
 use domain::note::{ImportName, ImportTotals, Note};
-use domain::{Cause, ChangeKind, ItemId};
+use domain::{Cause, ChangeKind, ItemId, WEEK_MS};
 use std::path::Path;
 use std::sync::Arc;
 use wire::change::NoteRequest;
 use wire::import::{Excerpt, MissingCover};
 use wire::paths;
 use wire::supplier_list::SupplierList;
-
-const WEEK_MS: u64 = 7 * 24 * 60 * 60 * 1000;
 
 impl Importer {
     /// Counts the rows of new books without a title or a price as bad.

@@ -1,16 +1,16 @@
 //! Decides from a supplier's last list and a file what its next list says, and what has to be asked first. Pure.
 
 use book_files::{Books, FiledBook};
-use domain::Isbn;
 use domain::calendar::{Date, Zone};
 use domain::message::ListNote;
 use domain::supply::{Availability, LIST_DAYS};
+use domain::{DAY_MS, Isbn};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use wire::import::{Answers, Question};
 use wire::supplier_list::{ListPrice, SupplierList};
 
-const LIST_MS: u64 = LIST_DAYS.unsigned_abs() as u64 * 24 * 60 * 60 * 1000;
+const LIST_MS: u64 = LIST_DAYS.unsigned_abs() as u64 * DAY_MS;
 
 /// What a row says about its title.
 #[derive(Clone, Copy)]

@@ -6,16 +6,16 @@ use super::times::{self, SaleTime};
 use crate::plain_table::plain;
 use crate::source::Row;
 use crate::values::{self, currency};
-use domain::Money;
 use domain::calendar::{Date, Zone};
 use domain::code::Code;
 use domain::money::round_price;
 use domain::till::TillLine;
+use domain::{DAY_MS, Money};
 
 /// A higher quantity is a barcode in the wrong column.
 const MAX_COPIES: u32 = 9_999;
 /// How far a till's clock may be ahead. A later sale has a wrong date, perhaps with day and month swapped.
-const MAX_AHEAD_MS: u64 = 24 * 60 * 60 * 1000;
+const MAX_AHEAD_MS: u64 = DAY_MS;
 /// Maximum bytes that are kept of a cell, because a question stores its line.
 const MAX_BYTES: usize = 120;
 

@@ -1,12 +1,11 @@
 //! The lowest price of a book in the 30 days before a sale, which shops in the EU have to name (Directive 98/6/EC, article 6a).
 
 use super::SalePrice;
-use crate::{ItemState, Money};
+use crate::{DAY_MS, HOUR_MS, ItemState, Money};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-const HOUR_MS: u64 = 60 * 60 * 1000;
-pub const PERIOD_MS: u64 = 30 * 24 * HOUR_MS;
+pub const PERIOD_MS: u64 = 30 * DAY_MS;
 /// A price that has applied for less time was a slip, such as a sale that staff have undone.
 const MIN_DURATION_MS: u64 = HOUR_MS;
 
@@ -62,7 +61,6 @@ fn add_durations(durations: &mut BTreeMap<Money, u64>, regular: Money, sale: Opt
 mod tests {
     use super::*;
 
-    const DAY_MS: u64 = 24 * HOUR_MS;
     const NOW_MS: u64 = 100 * DAY_MS;
 
     fn price(text: &str) -> Money {

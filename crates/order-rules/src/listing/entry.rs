@@ -10,13 +10,13 @@ use domain::customer::{Country, CustomerId};
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::tracking::{Tracking, parcel_number};
-use domain::{ItemId, OrderNumber};
+use domain::{ItemId, MINUTE_MS, OrderNumber};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// The length of a slot, a quarter of an hour. The days of every time zone consist of whole slots, so the zone can change.
-pub const SLOT_MS: u64 = 15 * 60 * 1000;
+pub const SLOT_MS: u64 = 15 * MINUTE_MS;
 /// The slot with the counts of all times.
 pub const ALL_TIMES: i64 = -1;
 /// The tally of orders that count as sales.

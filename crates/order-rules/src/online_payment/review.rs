@@ -4,7 +4,8 @@
 //! growing intervals while a refund or a dispute can change.
 
 use super::{is_disputed, pending_cents};
-use crate::tasks::{DAY_MS, is_completed};
+use crate::tasks::is_completed;
+use domain::DAY_MS;
 use domain::booking::{Booking, Direction, Method};
 use domain::event::EventKind;
 use domain::online_payment::provider::{Refund, RefundState};

@@ -7,7 +7,7 @@
 use domain::online_payment::{PAYMENT_WINDOW_MS, PaymentEvent};
 use domain::order::Order;
 
-pub const ROUND_MS: u64 = 12 * 60 * 60 * 1000;
+pub const ROUND_MS: u64 = 12 * domain::HOUR_MS;
 
 /// Whether the order is paid in rounds.
 pub fn apply_to(order: &Order) -> bool {

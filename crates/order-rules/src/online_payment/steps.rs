@@ -17,6 +17,7 @@ use super::review::{news, refund_event};
 use super::{automatic_refund, is_awaited, is_cleared, is_undecided, obstacles, open_refund, pending_cents, rounds};
 use crate::advance_payment::deadline_ms;
 use crate::balances::awaits_draws;
+use domain::HOUR_MS;
 use domain::online_payment::provider::{Failure, Refund, RefundRequest, Search, Session, SessionState};
 use domain::online_payment::{
     Charge, Ending, Obstacle, PAYMENT_WINDOW_MS, PaymentEvent, PaymentPage, ProviderId, RefundKey,
@@ -24,9 +25,9 @@ use domain::online_payment::{
 use domain::order::Order;
 
 /// How long before an order a search begins, in milliseconds. Clocks differ, and another sale of the order may be older.
-const SEARCH_MARGIN_MS: u64 = 2 * 60 * 60 * 1000;
+const SEARCH_MARGIN_MS: u64 = 2 * HOUR_MS;
 /// The same if the key is known to be used: providers keep a key for a day.
-const USED_KEY_MARGIN_MS: u64 = 26 * 60 * 60 * 1000;
+const USED_KEY_MARGIN_MS: u64 = 26 * HOUR_MS;
 
 /// What a frontend does next.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,7 +1,7 @@
 //! Uncollected orders, the tracking of parcels, mails to the shop, and sales at the counter.
 
 use super::{record, shipped, withdraw};
-use crate::tasks::{DAY_MS, Task, ToDo, mails, tasks};
+use crate::tasks::{Task, ToDo, mails, tasks};
 use crate::uncollected::{has_lapsed, lapse_ms};
 use domain::booking::{Booking, Direction};
 use domain::customer::Handover;
@@ -9,7 +9,7 @@ use domain::event::{EventKind, Mail, MailOutcome};
 use domain::follow_up::{FollowUp, ShopMail};
 use domain::order::Order;
 use domain::tracking::{Tracking, TrackingChange};
-use domain::{Buyer, Fulfilment, FulfilmentStep};
+use domain::{Buyer, DAY_MS, Fulfilment, FulfilmentStep};
 
 const ONE_CENT: Booking = Booking { before: 0, direction: Direction::Payment, cents: 1, method: None, form: None };
 

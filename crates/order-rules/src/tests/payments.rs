@@ -3,12 +3,12 @@
 use super::{issue, one_back, record, shipped};
 use crate::advance_payment::{has_lapsed, is_awaited, lapse_ms};
 use crate::tasks::enclosures::{enclosed, to_enclose};
-use crate::tasks::{DAY_MS, mails};
+use crate::tasks::mails;
 use domain::booking::{Booking, Direction, Method};
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::MailDetail;
 use domain::order::Order;
-use domain::{Fulfilment, FulfilmentStep};
+use domain::{DAY_MS, Fulfilment, FulfilmentStep};
 
 const DEADLINE_MS: u64 = 7 * DAY_MS;
 

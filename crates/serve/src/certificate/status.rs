@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// The time before the end of a certificate in which it should have been renewed: two weeks.
-const RENEWAL_MS: u64 = 14 * 24 * 60 * 60 * 1000;
+const RENEWAL_MS: u64 = 14 * domain::DAY_MS;
 
 /// The certificate that customers get.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

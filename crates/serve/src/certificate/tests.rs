@@ -2,12 +2,12 @@
 
 use super::{COPY_FILE, Certificate, CertificateError, CertificateFault, CertificateStatus};
 use cluster::CertificateFiles;
+use domain::DAY_MS;
 use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair, date_time_ymd};
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use tempfile::TempDir;
 
-const DAY_MS: u64 = 86_400_000;
 /// 2030-06-01.
 const NOW_MS: u64 = 1_906_502_400_000;
 /// 2031-01-01.

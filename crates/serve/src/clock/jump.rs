@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 /// The most that the wall clock may gain. The correction of a wrong time zone is less.
-const MAX_GAIN_MS: u64 = 24 * 60 * 60 * 1000;
+const MAX_GAIN_MS: u64 = domain::DAY_MS;
 
 /// A jump in a machine's clock, in Unix milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -68,11 +68,10 @@ impl JumpDetector {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    const HOUR: u64 = 3_600_000;
+    use domain::HOUR_MS;
 
     fn at(wall_hours: u64, steady_hours: u64) -> Reading {
-        Reading { wall_ms: wall_hours * HOUR, steady_ms: steady_hours * HOUR }
+        Reading { wall_ms: wall_hours * HOUR_MS, steady_ms: steady_hours * HOUR_MS }
     }
 
     #[test]
@@ -81,7 +80,7 @@ mod tests {
         for usual in [at(1500, 500), at(1499, 500), at(1514, 501)] {
             assert_eq!(detector.observe(usual), None, "{usual:?}");
         }
-        let jump = Some(ClockJump { from_ms: 1500 * HOUR, to_ms: 1530 * HOUR });
+        let jump = Some(ClockJump { from_ms: 1500 * HOUR_MS, to_ms: 1530 * HOUR_MS });
         assert_eq!(detector.observe(at(1530, 501)), jump);
         assert_eq!(detector.observe(at(1630, 601)), jump);
         assert_eq!(detector.observe(at(1601, 601)), None);
@@ -89,7 +88,7 @@ mod tests {
 
     #[test]
     fn a_jump_outlasts_a_reboot_unless_that_corrects_the_clock() {
-        let jump = Some(ClockJump { from_ms: 1000 * HOUR, to_ms: 9000 * HOUR });
+        let jump = Some(ClockJump { from_ms: 1000 * HOUR_MS, to_ms: 9000 * HOUR_MS });
         assert_eq!(JumpDetector::new(at(9100, 0), jump).observe(at(9101, 1)), jump);
         assert_eq!(JumpDetector::new(at(1100, 0), jump).observe(at(1101, 1)), None);
     }
@@ -98,9 +97,9 @@ mod tests {
     fn a_confirmation_covers_no_later_jump() {
         let mut detector = JumpDetector::new(at(1000, 0), None);
         detector.observe(at(2000, 1));
-        detector.confirm(at(9000, 2), 2000 * HOUR);
+        detector.confirm(at(9000, 2), 2000 * HOUR_MS);
         assert!(detector.observe(at(9000, 2)).is_some());
-        detector.confirm(at(9100, 102), 9000 * HOUR);
+        detector.confirm(at(9100, 102), 9000 * HOUR_MS);
         assert_eq!(detector.observe(at(9101, 103)), None);
     }
 }

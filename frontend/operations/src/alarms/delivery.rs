@@ -23,7 +23,7 @@ use uuid::Uuid;
 /// The first and the longest pause after a notice has failed.
 const RETRY_PAUSE: (Duration, Duration) = (Duration::from_secs(2), Duration::from_mins(15));
 /// The age of a notice at which any frontend sends it. The first may lack the mail settings, or a way to the internet.
-const TAKEOVER_MS: u64 = 60_000;
+const TAKEOVER_MS: u64 = domain::MINUTE_MS;
 /// Time between two heartbeats, unless `alarm_after` is shorter.
 const HEARTBEAT_INTERVAL: Duration = Duration::from_mins(1);
 /// Time from the start to the first heartbeat, in which the frontend finds the alarms that have lasted.

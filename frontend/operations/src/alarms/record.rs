@@ -5,10 +5,10 @@
 
 use super::fault::Fault;
 use super::timers::Timers;
+use domain::DAY_MS;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// The shortest and the longest time without its fault that ends an episode. A frontend that starts needs the shortest to see all.
 const QUIET_MS: (u64, u64) = (3000, DAY_MS / 2);
 /// The factor by which that time grows whenever a fault returns within a day.
@@ -236,10 +236,9 @@ impl Record {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use domain::{DAY_S, MINUTE_S};
 
     const AFTER_MS: u64 = 120_000;
-    const MINUTE_S: u64 = 60;
-    const DAY_S: u64 = DAY_MS / 1000;
 
     /// A frontend with a clock that ticks in seconds.
     struct Frontend {

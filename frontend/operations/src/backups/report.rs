@@ -3,14 +3,15 @@
 use backup::directory::BackupFile;
 use backup::status::{BackupFailure, BackupStage};
 use cluster::ReplicaName;
+use domain::{DAY_MS, MINUTE_MS};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 /// How far the clock of another machine may be ahead. A later time is from a wrong clock, and must not put off backups.
-const CLOCK_TOLERANCE_MS: u64 = 5 * 60 * 1000;
+const CLOCK_TOLERANCE_MS: u64 = 5 * MINUTE_MS;
 /// The age of the newest copy elsewhere from which the owner is reminded.
-const MAX_COPY_AGE_MS: u64 = 30 * 24 * 60 * 60 * 1000;
+const MAX_COPY_AGE_MS: u64 = 30 * DAY_MS;
 
 /// What one frontend knows of the backups on its machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

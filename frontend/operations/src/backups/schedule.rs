@@ -1,22 +1,19 @@
 //! When the next backup is due, and when it is overdue. Pure. Times are Unix milliseconds.
 
 use backup::status::{BackupFailure, BackupStage};
+use domain::{HOUR_MS, MINUTE_MS, SECOND_MS};
 use std::time::Duration;
 
-const SECOND: u64 = 1000;
-const MINUTE: u64 = 60 * SECOND;
-const HOUR: u64 = 60 * MINUTE;
-
 /// Uptime after which a shop without any backup gets its first.
-const FIRST_DELAY: u64 = 5 * MINUTE;
+const FIRST_DELAY: u64 = 5 * MINUTE_MS;
 /// Time between a failure and the next attempt.
-const RETRY_DELAY: u64 = 15 * MINUTE;
+const RETRY_DELAY: u64 = 15 * MINUTE_MS;
 /// How long a frontend has to be the first before it makes backups. Meanwhile the other replicas start, and a frontend that is
 /// only being restarted comes back with its backups.
-const TAKEOVER_DELAY: u64 = MINUTE;
+const TAKEOVER_DELAY: u64 = MINUTE_MS;
 /// The limits of how long a backup may be due without an alarm, beyond [`TAKEOVER_DELAY`].
-const MIN_GRACE: u64 = 10 * SECOND;
-const MAX_GRACE: u64 = 6 * HOUR;
+const MIN_GRACE: u64 = 10 * SECOND_MS;
+const MAX_GRACE: u64 = 6 * HOUR_MS;
 /// The limits of how long a backup may make no progress. Sending a large file elsewhere takes hours, and shows none.
 const MIN_STALL: Duration = Duration::from_hours(1);
 const MAX_STALL: Duration = Duration::from_hours(12);
@@ -53,7 +50,7 @@ impl Schedule {
         let Some(last_ms) = last_ms else { return opened_ms + self.interval_ms.min(FIRST_DELAY) };
         // Each backup begins a moment after it is due. Without rounding, these moments would add up.
         let fits = |step: &u64| self.interval_ms.is_multiple_of(*step) && self.interval_ms >= 5 * step;
-        let step = [MINUTE, 10 * SECOND].into_iter().find(fits).unwrap_or(SECOND);
+        let step = [MINUTE_MS, 10 * SECOND_MS].into_iter().find(fits).unwrap_or(SECOND_MS);
         last_ms - last_ms % step + self.interval_ms
     }
 
@@ -94,9 +91,9 @@ pub(super) fn milliseconds(duration: Duration) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use domain::DAY_MS;
 
-    const DAY: u64 = 24 * HOUR;
-    const DAILY: Schedule = Schedule { interval_ms: DAY };
+    const DAILY: Schedule = Schedule { interval_ms: DAY_MS };
 
     fn failure(at_ms: u64, stage: BackupStage) -> BackupFailure {
         BackupFailure { at_ms, stage, reason: String::new() }
@@ -104,27 +101,27 @@ mod tests {
 
     #[test]
     fn the_first_backup_follows_the_opening() {
-        assert_eq!(DAILY.due_ms(None, HOUR), HOUR + 5 * MINUTE);
-        assert_eq!(Schedule::new(Duration::from_secs(2)).due_ms(None, HOUR), HOUR + 2 * SECOND);
+        assert_eq!(DAILY.due_ms(None, HOUR_MS), HOUR_MS + 5 * MINUTE_MS);
+        assert_eq!(Schedule::new(Duration::from_secs(2)).due_ms(None, HOUR_MS), HOUR_MS + 2 * SECOND_MS);
     }
 
     #[test]
     fn late_starts_do_not_add_up() {
-        for (interval_ms, delay_ms) in [(DAY, 40 * SECOND), (90 * SECOND, 3 * SECOND), (7 * SECOND, 900)] {
+        for (interval_ms, delay_ms) in [(DAY_MS, 40_000), (90_000, 3000), (7000, 900)] {
             let schedule = Schedule { interval_ms };
-            let last_due = (0..365).fold(HOUR, |due_ms, _| schedule.due_ms(Some(due_ms + delay_ms), 0));
-            assert_eq!(last_due, HOUR + 365 * interval_ms);
+            let last_due = (0..365).fold(HOUR_MS, |due_ms, _| schedule.due_ms(Some(due_ms + delay_ms), 0));
+            assert_eq!(last_due, HOUR_MS + 365 * interval_ms);
         }
     }
 
     #[test]
     fn a_failed_file_is_tried_again_after_a_quarter_of_an_hour() {
-        let failure = failure(DAY, BackupStage::File);
-        for due_ms in [HOUR, 2 * DAY] {
-            let expected = Attempt { at_ms: DAY + 15 * MINUTE, job: Job::Backup };
-            assert_eq!(DAILY.next_attempt(due_ms, Some(&failure), DAY), expected);
+        let failure = failure(DAY_MS, BackupStage::File);
+        for due_ms in [HOUR_MS, 2 * DAY_MS] {
+            let expected = Attempt { at_ms: DAY_MS + 15 * MINUTE_MS, job: Job::Backup };
+            assert_eq!(DAILY.next_attempt(due_ms, Some(&failure), DAY_MS), expected);
         }
-        assert_eq!(DAILY.next_attempt(DAY, Some(&failure), HOUR).at_ms, HOUR, "the clock was set back");
+        assert_eq!(DAILY.next_attempt(DAY_MS, Some(&failure), HOUR_MS).at_ms, HOUR_MS, "the clock was set back");
     }
 
     #[test]
@@ -132,7 +129,7 @@ mod tests {
         let mut now_ms = 0;
         let mut files = vec![now_ms];
         let mut copies = 0;
-        while now_ms < 3 * DAY {
+        while now_ms < 3 * DAY_MS {
             let due_ms = DAILY.due_ms(files.last().copied(), 0);
             let attempt = DAILY.next_attempt(due_ms, Some(&failure(now_ms, BackupStage::Command)), now_ms);
             now_ms = attempt.at_ms;
@@ -141,20 +138,21 @@ mod tests {
                 Job::Copy => copies += 1,
             }
         }
-        assert_eq!(files, [0, DAY, 2 * DAY, 3 * DAY]);
+        assert_eq!(files, [0, DAY_MS, 2 * DAY_MS, 3 * DAY_MS]);
         assert_eq!(copies, 3 * 95);
     }
 
     #[test]
     fn a_shop_that_was_closed_makes_a_new_backup_instead_of_copying_the_old_one() {
-        let attempt = DAILY.next_attempt(DAY, Some(&failure(0, BackupStage::Command)), 7 * DAY);
-        assert_eq!(attempt, Attempt { at_ms: DAY, job: Job::Backup });
+        let attempt = DAILY.next_attempt(DAY_MS, Some(&failure(0, BackupStage::Command)), 7 * DAY_MS);
+        assert_eq!(attempt, Attempt { at_ms: DAY_MS, job: Job::Backup });
     }
 
     #[test]
     fn a_backup_is_overdue_well_after_it_became_due() {
-        assert_eq!([MINUTE, 6 * HOUR, 7 * HOUR].map(|due_for_ms| DAILY.is_overdue(due_for_ms)), [false, false, true]);
-        let short = Schedule { interval_ms: 2 * SECOND };
-        assert_eq!([12 * SECOND, 13 * SECOND].map(|due_for_ms| short.is_overdue(due_for_ms)), [false, true]);
+        let overdue = [MINUTE_MS, 6 * HOUR_MS, 7 * HOUR_MS].map(|due_for_ms| DAILY.is_overdue(due_for_ms));
+        assert_eq!(overdue, [false, false, true]);
+        let short = Schedule { interval_ms: 2 * SECOND_MS };
+        assert_eq!([12 * SECOND_MS, 13 * SECOND_MS].map(|due_for_ms| short.is_overdue(due_for_ms)), [false, true]);
     }
 }

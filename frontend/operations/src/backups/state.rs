@@ -226,10 +226,7 @@ impl State {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    const MINUTE: u64 = 60_000;
-    const HOUR: u64 = 60 * MINUTE;
-    const DAY: u64 = 24 * HOUR;
+    use domain::{DAY_MS, HOUR_MS, MINUTE_MS};
 
     fn daily() -> BackupSettings {
         let mut settings = BackupSettings::default();
@@ -258,11 +255,11 @@ mod tests {
 
     #[test]
     fn only_the_time_in_which_the_shop_is_open_makes_a_backup_overdue() {
-        let mut state = frontend("frontend", &[DAY], 8 * DAY);
-        assert_eq!(state.fault(&daily(), 8 * DAY), None);
-        let now_ms = 8 * DAY + 7 * HOUR;
-        state.update(&daily(), now_ms, 7 * HOUR);
-        let overdue = Some(BackupFault::Overdue { last_ms: Some(DAY) });
+        let mut state = frontend("frontend", &[DAY_MS], 8 * DAY_MS);
+        assert_eq!(state.fault(&daily(), 8 * DAY_MS), None);
+        let now_ms = 8 * DAY_MS + 7 * HOUR_MS;
+        state.update(&daily(), now_ms, 7 * HOUR_MS);
+        let overdue = Some(BackupFault::Overdue { last_ms: Some(DAY_MS) });
         assert_eq!(state.fault(&daily(), now_ms), overdue);
 
         let mut restarted = frontend("frontendB", &[], now_ms);
@@ -273,42 +270,43 @@ mod tests {
 
     #[test]
     fn a_failure_that_the_child_could_not_record_is_a_fault_and_delays_the_retry() {
-        let mut state = frontend("frontend", &[0], DAY);
-        assert_eq!(state.begin_job(&daily(), DAY, false), None);
-        assert_eq!(state.begin_job(&daily(), DAY, true), Some(Job::Backup));
-        state.end_job(Job::Backup, Err("the disk is full".into()), false, DAY - 1000..DAY);
-        state.update(&daily(), DAY, 0);
-        let failure = BackupFailure { at_ms: DAY, stage: BackupStage::File, reason: "the disk is full".into() };
-        assert_eq!(state.fault(&daily(), DAY), Some(BackupFault::Failed { frontend: state.name.clone(), failure }));
-        assert_eq!(state.begin_job(&daily(), DAY + 14 * MINUTE, true), None);
+        let mut state = frontend("frontend", &[0], DAY_MS);
+        assert_eq!(state.begin_job(&daily(), DAY_MS, false), None);
+        assert_eq!(state.begin_job(&daily(), DAY_MS, true), Some(Job::Backup));
+        state.end_job(Job::Backup, Err("the disk is full".into()), false, DAY_MS - 1000..DAY_MS);
+        state.update(&daily(), DAY_MS, 0);
+        let failure = BackupFailure { at_ms: DAY_MS, stage: BackupStage::File, reason: "the disk is full".into() };
+        assert_eq!(state.fault(&daily(), DAY_MS), Some(BackupFault::Failed { frontend: state.name.clone(), failure }));
+        assert_eq!(state.begin_job(&daily(), DAY_MS + 14 * MINUTE_MS, true), None);
 
-        let now_ms = DAY + 15 * MINUTE;
+        let now_ms = DAY_MS + 15 * MINUTE_MS;
         assert_eq!(state.begin_job(&daily(), now_ms, true), Some(Job::Backup));
         state.set_disk(disk(&[now_ms, 0]));
         state.end_job(Job::Backup, Ok(()), false, now_ms..now_ms + 1000);
-        state.update(&daily(), now_ms, 15 * MINUTE);
+        state.update(&daily(), now_ms, 15 * MINUTE_MS);
         assert_eq!(state.fault(&daily(), now_ms), None);
     }
 
     #[test]
     fn a_command_that_moves_the_file_away_causes_no_further_backups() {
-        let mut state = frontend("frontend", &[], DAY);
-        state.end_job(Job::Backup, Ok(()), true, DAY..DAY + MINUTE);
-        state.update(&daily(), DAY + HOUR, HOUR);
-        assert_eq!(state.next_attempt(&daily(), DAY + HOUR), Some(Attempt { at_ms: 2 * DAY, job: Job::Backup }));
+        let mut state = frontend("frontend", &[], DAY_MS);
+        state.end_job(Job::Backup, Ok(()), true, DAY_MS..DAY_MS + MINUTE_MS);
+        state.update(&daily(), DAY_MS + HOUR_MS, HOUR_MS);
+        let expected = Attempt { at_ms: 2 * DAY_MS, job: Job::Backup };
+        assert_eq!(state.next_attempt(&daily(), DAY_MS + HOUR_MS), Some(expected));
     }
 
     #[test]
     fn a_request_counts_once_and_not_while_a_backup_runs() {
         let settings = BackupSettings::default();
-        let mut state = frontend("frontend", &[], DAY);
-        state.request("first", DAY);
-        assert_eq!(state.begin_job(&settings, DAY, false), Some(Job::Backup));
-        state.request("second", DAY);
-        state.end_job(Job::Backup, Ok(()), false, DAY..DAY + 1000);
+        let mut state = frontend("frontend", &[], DAY_MS);
+        state.request("first", DAY_MS);
+        assert_eq!(state.begin_job(&settings, DAY_MS, false), Some(Job::Backup));
+        state.request("second", DAY_MS);
+        state.end_job(Job::Backup, Ok(()), false, DAY_MS..DAY_MS + 1000);
         for (key, expected) in [("first", None), ("second", None), ("third", Some(Job::Backup))] {
-            state.request(key, DAY);
-            assert_eq!(state.begin_job(&settings, DAY, false), expected, "{key}");
+            state.request(key, DAY_MS);
+            assert_eq!(state.begin_job(&settings, DAY_MS, false), expected, "{key}");
         }
     }
 }

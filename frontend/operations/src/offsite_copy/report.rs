@@ -1,14 +1,15 @@
 //! How current the off-site copy is, and when that is a fault. Pure; times are Unix milliseconds.
 
+use domain::MINUTE_MS;
 use offsite::Failure;
 use offsite::job::{Job, Outcome};
 use offsite::records::Backlog;
 use serde::{Deserialize, Serialize};
 
 /// A copy that is this far behind raises an alarm.
-const MAX_LAG_MS: u64 = 15 * 60 * 1000;
+const MAX_LAG_MS: u64 = 15 * MINUTE_MS;
 /// The least lag that is a fault, however long `alarm_after` is. A copy in good order is up to a minute behind.
-const MIN_LAG_MS: u64 = 2 * 60 * 1000;
+const MIN_LAG_MS: u64 = 2 * MINUTE_MS;
 
 /// The results of the last jobs for one target.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -129,8 +130,6 @@ impl Report {
 mod tests {
     use super::*;
     use offsite::Cause;
-
-    const MINUTE_MS: u64 = 60_000;
 
     fn stored_at(minute: u64) -> Outcome {
         Outcome { stored_ms: Some(minute * MINUTE_MS), ..Outcome::default() }

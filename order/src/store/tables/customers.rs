@@ -10,7 +10,7 @@ use sql::{Data, all, each, first, of_each, parsed};
 use std::collections::BTreeMap;
 
 /// How long data without an order is kept: its purchase may have failed, or still be on its way here.
-const KEPT_WITHOUT_ORDER_MS: i64 = 24 * 60 * 60 * 1000;
+const KEPT_WITHOUT_ORDER_MS: i64 = domain::DAY_MS.cast_signed();
 /// Customers with which a secret is tried.
 const SAMPLE_SIZE: u32 = 256;
 /// Customers in one page of a backup.

@@ -1,14 +1,14 @@
 //! The tables that follow from the events of orders: open tasks, used document numbers, and the days with events.
 
 use super::{load, read_order};
-use domain::OrderId;
 use domain::calendar::Zone;
 use domain::event::Mail;
 use domain::order::{ListPosition, Order};
+use domain::{DAY_MS, OrderId};
 use order_rules::Ledger;
 use order_rules::report::{Period, Report};
 use order_rules::tasks::PAYMENT_WAIT_MS;
-use order_rules::tasks::{DAY_MS, Task, tasks};
+use order_rules::tasks::{Task, tasks};
 use sql::{Data, Row, all, each, first, json, only, parsed, read_json, signed};
 use uuid::Uuid;
 use wire::currency::TradeSoFar;

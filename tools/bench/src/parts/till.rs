@@ -54,7 +54,7 @@ async fn import(setting: &Setting, lines: u32) -> Result<[f64; 3], BenchError> {
 
 /// A file in Square's form. Every tenth line is coffee. The sales are an hour ahead, so that they come after the books' first copies.
 fn sales_file(lines: u32) -> Result<String, BenchError> {
-    let at_ms = UNIX_EPOCH.elapsed().during("reading the clock")?.as_secs() * 1000 + 3_600_000;
+    let at_ms = UNIX_EPOCH.elapsed().during("reading the clock")?.as_secs() * 1000 + domain::HOUR_MS;
     let time = Zone::UTC.local_time(at_ms).strftime("%Y-%m-%d,%H:%M:%S+00:00").to_string();
     let mut file = String::from("Date,Time,Item,Qty,SKU,Net Sales,Tax,Transaction ID\n");
     for line in 0..lines {

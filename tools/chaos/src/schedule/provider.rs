@@ -12,7 +12,7 @@ const FAULT_INTERVAL_MS: Range<u64> = 4_500..7_000;
 const FAULT_LENGTH_MS: Range<u64> = 1_500..3_500;
 /// Minimum time between two orders that can never get a session. The shop searches all sessions for each of them until its
 /// deadline, and a run has far more sessions than a shop has in a day.
-const SESSION_ERROR_INTERVAL_MS: u64 = 5 * 60_000;
+const SESSION_ERROR_INTERVAL_MS: u64 = 5 * domain::MINUTE_MS;
 /// Changes the seed, so that the provider gets random numbers of its own.
 const SEED_MASK: u64 = 0x57A1;
 

@@ -1,6 +1,6 @@
 //! The payment provider: its sessions, refunds, idempotency keys and clock. Its records are the truth about the money.
 
-use super::scenario::MINUTE_MS;
+use domain::MINUTE_MS;
 use domain::online_payment::provider::{Failure, Refund, RefundState, Search, Session, SessionState};
 use domain::online_payment::{PAYMENT_WINDOW_MS, ProviderId, RefundKey};
 use order_rules::online_payment::steps::Answer;

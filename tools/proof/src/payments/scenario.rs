@@ -3,10 +3,9 @@
 use super::action::Deed;
 use clap::ValueEnum;
 use domain::online_payment::PAYMENT_WINDOW_MS;
+use domain::{DAY_MS, MINUTE_MS};
 use order_rules::online_payment::rounds::ROUND_MS;
-use order_rules::tasks::DAY_MS;
 
-pub(super) const MINUTE_MS: u64 = 60_000;
 /// The copies of the order's one book.
 pub(super) const COPIES: u32 = 2;
 pub(super) const DELIVERY_CENTS: u64 = 400;

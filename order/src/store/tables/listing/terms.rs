@@ -1,10 +1,10 @@
 //! The search terms of customers: stores what frontends have computed, and removes it with an edit or an erasure.
 
 use super::{Entries, read_entry};
+use domain::DAY_MS;
 use domain::customer::{CustomerId, SealedCustomer};
 use order_rules::listing::entry::Entry;
 use order_rules::search::CustomerTerms;
-use order_rules::tasks::DAY_MS;
 use sql::{Data, Row, all, each, of_each, parsed};
 use std::collections::BTreeMap;
 
