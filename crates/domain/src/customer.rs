@@ -3,6 +3,10 @@
 //! Journals are kept for ever, but a customer may ask to be forgotten. So the [`Terms`] in a journal contain no personal data:
 //! they name it by a random id, under which the order replicas keep it.
 
+mod details;
+
+pub use details::{Address, Customer};
+
 use crate::billing::{SoldRate, Tariff};
 use crate::characters::{is_invisible, is_stray};
 use crate::delay::{LaterOrder, SplitOrigin};

@@ -30,6 +30,7 @@ pub mod fold;
 pub mod follow_up;
 pub mod fulfilment;
 pub mod gift_card;
+pub mod given;
 pub mod handover;
 pub mod ids;
 mod isbn;

@@ -2,11 +2,10 @@
 
 use domain::address::normal_postal_code;
 use domain::billing::{DeliveryDays, SoldRate, Tariff};
-use domain::customer::Country;
+use domain::customer::{Country, Customer};
 use domain::sale::QuoteLine;
 use domain::tax::TaxClass;
 use domain::{Problem, ProblemKind};
-use public_api::customer::Customer;
 use std::fmt;
 
 /// Where a parcel goes.

@@ -1,8 +1,6 @@
 //! The messages of the public APIs: the classic API and `/api/v1`.
 
 pub mod classic;
-pub mod customer;
-mod given;
 #[cfg(feature = "openapi")]
 mod schema;
 pub mod shop;
@@ -10,3 +8,5 @@ pub mod tax;
 pub mod v1;
 pub mod waiting;
 mod whole;
+
+pub use domain::customer;

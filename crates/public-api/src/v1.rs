@@ -2,13 +2,13 @@
 //!
 //! Money is in whole cents, counts are never negative, and lists are paged with an opaque cursor.
 
-use crate::customer::Customer;
-use crate::given::given;
 use crate::tax::OrderTax;
 use crate::waiting::{AwaitedBook, BookSupply, NewLines};
 use crdt::{Actor, Content, CounterMap, Delta, Limits, VersionVector};
+use domain::customer::Customer;
 use domain::discount::DiscountName;
 use domain::fulfilment::{Fulfilment, open_line};
+use domain::given::given;
 use domain::order::{OrderState, Receipt};
 use domain::sale::Line;
 use domain::tax::TaxClass;
@@ -180,6 +180,25 @@ pub struct Suggestions {
     /// The suggestions, best first; at most eight.
     #[cfg_attr(feature = "openapi", schema(max_items = 8))]
     pub suggestions: Vec<Suggestion>,
+}
+
+/// A request to buy everything in the cart.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(deny_unknown_fields)]
+pub struct CartOrder {
+    /// The customer, including delivery and payment details. An order without a customer is collected by quoting its number.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub customer: Option<Customer>,
+    /// A discount code. It needs a `customer`. If the code is refused, nothing is bought.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub discount_code: Option<String>,
+    /// The codes of up to five gift cards, which pay as much as they can. They need a `customer`, whose `payment` is for the rest.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "openapi", schema(max_items = 5))]
+    pub gift_cards: Vec<String>,
 }
 
 /// A request to buy books. All lines are sold, or none.

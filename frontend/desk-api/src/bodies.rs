@@ -3,13 +3,13 @@
 use super::corrections::DeskCredit;
 use domain::billing::{Document, DocumentKind};
 use domain::booking::{Direction, Method, RecordedBooking};
+use domain::customer::Customer;
 use domain::event::EventKind;
 use domain::online_payment::Obstacle;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use domain::{Fulfilment, Isbn, ItemId, ItemState, OrderNumber};
 use order_rules::online_payment;
-use public_api::customer::Customer;
 use public_api::tax::OrderTax;
 use public_api::v1::OrderTracking;
 use public_api::waiting::AwaitedBook;

@@ -97,7 +97,7 @@ fn pick<T: Copy>(choices: &[T], byte: u8) -> T {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use public_api::customer::Customer;
+    use domain::customer::Customer;
 
     #[test]
     fn guest_is_a_customer_of_the_api() {

@@ -1,7 +1,7 @@
 //! The schemas of the OpenAPI document, and examples that several operations share.
 
 use domain::account::{Credentials, Email, NewPassword, Password, Visitor};
-use domain::customer::{Country, Payment};
+use domain::customer::{Address, Country, Customer, Payment};
 use domain::order::OrderState;
 use domain::{
     Format, Fulfilment, IdempotencyKey, Isbn, ItemId, Money, OrderId, OrderNumber, Problem, Published, Quantity,
@@ -11,12 +11,11 @@ use public_api::classic::carts::{
     CartLines, Done, InCart, ListedUser, Owners, Product, Products, Stocked, User, UserState, Users,
 };
 use public_api::classic::{Bought, BoughtOrder, Failure, Item, Items, Nothing};
-use public_api::customer::{Address, CartOrder, Customer};
 use public_api::shop::{DeliveryOption, DeliveryPrice, DeliveryStep, PaymentMethods, ShopInfo};
 use public_api::tax::OrderTax;
 use public_api::v1::{
-    Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderDiscount,
-    OrderLine, OrderTracking, Orders, Suggestions,
+    Book, Books, Cart, CartLine, CartOrder, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order,
+    OrderDiscount, OrderLine, OrderTracking, Orders, Suggestions,
 };
 use public_api::waiting::{AwaitedBook, BookSupply, NewLine, SupplyState};
 use serde_json::{Value, json};

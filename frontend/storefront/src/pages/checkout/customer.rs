@@ -2,9 +2,8 @@
 
 use super::form::{CheckoutForm, ShownTotal};
 use domain::account::Email;
-use domain::customer::Handover;
+use domain::customer::{Customer, Handover};
 use pricing::Contents;
-use public_api::customer::Customer;
 use settings::{Recipient, RecipientError, ShopSettings};
 use text::Texts;
 use web::customer_form::CustomerForm;

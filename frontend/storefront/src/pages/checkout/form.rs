@@ -1,12 +1,11 @@
 //! The fields of the checkout's form, and the choices that they stand for. This module does no I/O.
 
 use crate::pages::discount::normal_name;
-use domain::customer::{Handover, Payment};
+use domain::customer::{Customer, Handover, Payment};
 use domain::gift_card::CardCode;
 use domain::sale::Basket;
 use domain::{IdempotencyKey, ItemId, Problem, Quantity};
 use pricing::{Contents, Destination};
-use public_api::customer::Customer;
 use serde::Deserialize;
 use settings::{ShopSettings, payment_method};
 use shop::buying::cart::CartSnapshot;

@@ -1,9 +1,8 @@
 //! The form with which a customer buys a gift card: reads it, and shows it.
 
 use domain::Money;
-use domain::customer::{Handover, Payment};
+use domain::customer::{Customer, Handover, Payment};
 use pricing::Contents;
-use public_api::customer::Customer;
 use serde::Deserialize;
 use settings::{Recipient, ShopSettings, payment_method};
 use shop::Shop;

@@ -1,11 +1,11 @@
-//! The customer of an order, as programs send and read it.
+//! A customer's personal details, as programs send and read them.
 
+use super::{Country, Payment, PersonalText};
+use crate::account::Email;
+use crate::address::{AddressFormat, AddressPart, normal_postal_code, region_code, split_region};
 use crate::given::given;
-use domain::account::Email;
-use domain::address::{AddressFormat, AddressPart, normal_postal_code, region_code, split_region};
-use domain::customer::{Country, Payment, PersonalText};
 #[cfg(feature = "openapi")]
-use domain::schema::personal_text;
+use crate::schema::personal_text;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -93,25 +93,6 @@ impl Customer {
     pub fn email_text(&self) -> &str {
         self.email.as_ref().map_or("", Email::as_str)
     }
-}
-
-/// A request to buy everything in the cart.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
-#[serde(deny_unknown_fields)]
-pub struct CartOrder {
-    /// The customer, including delivery and payment details. An order without a customer is collected by quoting its number.
-    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "openapi", schema(nullable = false))]
-    pub customer: Option<Customer>,
-    /// A discount code. It needs a `customer`. If the code is refused, nothing is bought.
-    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "openapi", schema(nullable = false))]
-    pub discount_code: Option<String>,
-    /// The codes of up to five gift cards, which pay as much as they can. They need a `customer`, whose `payment` is for the rest.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "openapi", schema(max_items = 5))]
-    pub gift_cards: Vec<String>,
 }
 
 /// A postal address.
