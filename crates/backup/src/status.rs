@@ -107,7 +107,7 @@ impl StatusWriter {
     pub fn update(&mut self, change: impl FnOnce(&mut BackupStatus)) -> io::Result<()> {
         change(&mut self.status);
         let json = serde_json::to_vec(&self.status)?;
-        cluster::replace_file(&self.path, &json, 0o600).map_err(|error| cluster::path_error(&self.path, &error))
+        cluster::replace_file(&self.path, &json, 0o644).map_err(|error| cluster::path_error(&self.path, &error))
     }
 }
 

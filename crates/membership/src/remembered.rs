@@ -70,7 +70,7 @@ pub(crate) fn save(path: &Path, cluster: ClusterId, view: &View) -> io::Result<(
     let members = view.members.iter().map(entry).collect();
     let list = List { cluster: cluster.to_string(), since_ms: view.since_ms, members };
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
-    cluster::replace_file(path, &serde_json::to_vec(&list)?, 0o600)
+    cluster::replace_file(path, &serde_json::to_vec(&list)?, 0o644)
 }
 
 #[cfg(test)]

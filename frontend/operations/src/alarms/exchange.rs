@@ -165,5 +165,5 @@ impl RecordFile {
 
 fn write(path: &Path, record: &Record) -> io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
-    cluster::replace_file(path, &serde_json::to_vec(record)?, 0o600)
+    cluster::replace_file(path, &serde_json::to_vec(record)?, 0o644)
 }
