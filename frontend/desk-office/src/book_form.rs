@@ -14,30 +14,23 @@ use crate::books::archive::{format_ids, parse_ids};
 use crate::books::fields::supply_name;
 use crate::books::refusal;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Seller, SellerForm, is_administrator, needs_administrator};
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{Desk, Seller, SellerForm, needs_administrator};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::code::Code;
 use domain::tax::TaxClass;
 use domain::{BookField, Condition, Format, Isbn, ItemId, ItemState, Problem};
-use serve::input::parse_pairs;
 use session::Seen;
 use settings::duties::Duty;
-use shop::Shop;
 use shop::books::browse::Book;
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeMap;
 use text::{Link, Texts};
 use used_copy::StockedIsbn;
-use web::failure::PageRefusal;
 use web::field::{Choice, Control, Field};
 use web::form_error::Error;
 use web::form_fields::Fields;
-use web::page::{Frame, parse_book_id, private_page, see_other, status_of};
+use web::page::{parse_book_id, private_page, see_other, status_of};
 use web::paths::is_under;
-use web::visitor;
 use wire::book::{BookEdit, BookEntry, CodeMatch, EntryOutcome};
 
 /// Maximum size of the form, in bytes.
@@ -101,8 +94,7 @@ type Values = BTreeMap<String, String>;
 #[derive(Template)]
 #[template(path = "pages/desk/book_form.html")]
 struct BookFormPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: &'static str,
     notice: Option<Notice>,
     form: &'a BookForm<'a>,
@@ -113,8 +105,7 @@ struct BookFormPage<'a> {
 }
 
 struct BookForm<'a> {
-    shop: &'a Shop,
-    texts: Texts,
+    desk: &'a Desk,
     edited: Option<ItemId>,
     values: Values,
     is_of_seller: bool,
@@ -123,14 +114,14 @@ struct BookForm<'a> {
 impl<'a> BookForm<'a> {
     /// # Errors
     /// 403 for a seller who may not use this form.
-    fn new(shop: &'a Shop, session: &OperatorSession, request: &HttpRequest, values: Values) -> Result<Self, Problem> {
-        let is_of_seller = !is_administrator(shop, session);
-        let edited = request.match_info().get("id");
-        if is_of_seller && (edited.is_some() || !shop.settings.current().sellers_may_add_copies()) {
+    fn new(desk: &'a Desk, values: Values) -> Result<Self, Problem> {
+        let is_of_seller = !desk.is_administrator();
+        let edited = desk.request.match_info().get("id");
+        if is_of_seller && (edited.is_some() || !desk.shop.settings.current().sellers_may_add_copies()) {
             return Err(needs_administrator());
         }
         let edited = edited.map(parse_book_id).transpose()?;
-        Ok(Self { shop, texts: visitor::texts(request), edited, values, is_of_seller })
+        Ok(Self { desk, edited, values, is_of_seller })
     }
 
     fn value(&self, field: BookField) -> Option<&str> {
@@ -170,7 +161,7 @@ impl<'a> BookForm<'a> {
     /// The link to their labels.
     fn labels_link(&self) -> Option<Link> {
         let entered = self.entered();
-        let text = self.texts.used_books().print().format(entered.len() as u64);
+        let text = self.desk.texts.used_books().print().format(entered.len() as u64);
         (!entered.is_empty()).then(|| Link::new(format!("/desk/books/labels?books={}", format_ids(entered)), text))
     }
 
@@ -197,7 +188,9 @@ impl<'a> BookForm<'a> {
             BookField::Supply | BookField::Expected | BookField::OnSale | BookField::StockOnly if self.is_of_seller => {
                 false
             }
-            BookField::UnfixedPrice => !self.is_of_seller && self.shop.settings.current().discount_cap().0.is_some(),
+            BookField::UnfixedPrice => {
+                !self.is_of_seller && self.desk.shop.settings.current().discount_cap().0.is_some()
+            }
             BookField::Price => self.edited.is_none(),
             BookField::Units => self.edited.is_none() && self.next().is_none(),
             _ => true,
@@ -205,17 +198,18 @@ impl<'a> BookForm<'a> {
     }
 
     fn field(&self, field: BookField) -> Field {
-        let words = self.texts.desk_books();
+        let texts = self.desk.texts;
+        let words = texts.desk_books();
         let value = self.value(field).unwrap_or_default();
         let (class, hint, control) = match field {
-            BookField::Manufacturer => ("", self.texts.duties().manufacturer_hint(), Control::Line),
+            BookField::Manufacturer => ("", texts.duties().manufacturer_hint(), Control::Line),
             BookField::Title | BookField::Subtitle => ("", "", Control::Line),
             BookField::Series => ("half", words.series_hint(), Control::Line),
             BookField::Volume => ("half", words.volume_hint(), Control::Line),
             BookField::Edition => ("half", words.edition_hint(), Control::Line),
             BookField::Published => ("half", words.published_hint(), Control::Line),
             BookField::Format => {
-                let formats = Format::ALL.map(|format| Choice::new(format.to_string(), self.texts.format_name(format)));
+                let formats = Format::ALL.map(|format| Choice::new(format.to_string(), texts.format_name(format)));
                 let choices = std::iter::once(Choice::new("", "–")).chain(formats).collect();
                 ("", "", Control::from_choices(choices, value))
             }
@@ -229,11 +223,11 @@ impl<'a> BookForm<'a> {
             BookField::Language => ("half", words.language_hint(), Control::Line),
             BookField::Condition => {
                 let grades = Condition::ALL.into_iter().filter(|grade| !(self.is_of_seller && grade.is_new()));
-                let grades = grades.map(|grade| Choice::new(grade.to_string(), self.texts.condition(grade)));
-                ("half", self.texts.used_books().condition_hint(), Control::from_choices(grades.collect(), value))
+                let grades = grades.map(|grade| Choice::new(grade.to_string(), texts.condition(grade)));
+                ("half", texts.used_books().condition_hint(), Control::from_choices(grades.collect(), value))
             }
             BookField::Supply => {
-                let settings = self.shop.settings.current();
+                let settings = self.desk.shop.settings.current();
                 let mut names: Vec<&str> = settings.suppliers().iter().map(|supplier| supplier.name.as_str()).collect();
                 names.push(domain::supply::NO_SUPPLIER);
                 // A book that names a supplier by a former name keeps that, so that saving the form changes nothing.
@@ -242,18 +236,16 @@ impl<'a> BookForm<'a> {
                     Some(value).filter(|value| !value.is_empty() && renamed.is_none() && !names.contains(value)),
                 );
                 let choice = |name| if Some(name) == renamed { value } else { name };
-                let labelled = names.into_iter().map(|name| Choice::new(choice(name), supply_name(self.texts, name)));
+                let labelled = names.into_iter().map(|name| Choice::new(choice(name), supply_name(texts, name)));
                 let choices = std::iter::once(Choice::new("", "–")).chain(labelled).collect();
-                ("", self.texts.desk_supply().supply_hint(), Control::from_choices(choices, value))
+                ("", texts.desk_supply().supply_hint(), Control::from_choices(choices, value))
             }
-            BookField::Expected => ("half", self.texts.desk_supply().expected_hint(), Control::Day),
-            BookField::OnSale => ("half", self.texts.desk_supply().on_sale_hint(), Control::Day),
-            BookField::StockOnly => ("", self.texts.desk_discounts().stock_only_hint(), yes_or_no(self.texts, value)),
-            BookField::UnfixedPrice => {
-                ("half", self.texts.desk_discounts().unfixed_price_hint(), yes_or_no(self.texts, value))
-            }
+            BookField::Expected => ("half", texts.desk_supply().expected_hint(), Control::Day),
+            BookField::OnSale => ("half", texts.desk_supply().on_sale_hint(), Control::Day),
+            BookField::StockOnly => ("", texts.desk_discounts().stock_only_hint(), yes_or_no(texts, value)),
+            BookField::UnfixedPrice => ("half", texts.desk_discounts().unfixed_price_hint(), yes_or_no(texts, value)),
             BookField::TaxClass => {
-                let classes = tax_class_options(self.shop, self.texts, value);
+                let classes = tax_class_options(self.desk, value);
                 ("half", words.tax_class_hint(), Control::from_choices(classes, value))
             }
             _ => ("half", "", Control::Line),
@@ -267,33 +259,34 @@ impl<'a> BookForm<'a> {
             is_optional: !is_required(field)
                 && !matches!(field, BookField::Isbn | BookField::TaxClass | BookField::Condition)
                 && !matches!(field, BookField::StockOnly | BookField::UnfixedPrice),
-            ..Field::new(field.name(), self.texts.book_field(field))
+            ..Field::new(field.name(), texts.book_field(field))
         }
     }
 
-    fn page(&self, request: &HttpRequest, session: &OperatorSession, errors: &[Error]) -> BookFormPage<'_> {
-        let words = self.texts.desk_books();
+    fn page(&self, errors: &[Error]) -> BookFormPage<'_> {
+        let texts = self.desk.texts;
+        let words = texts.desk_books();
         let title = match self.edited {
             Some(_) => words.edit_book(),
-            None if self.is_of_seller => self.texts.used_books().enter_copy(),
+            None if self.is_of_seller => texts.used_books().enter_copy(),
             None => words.new_book(),
         };
         let cards = CARDS.map(|card| {
-            let is_asked =
-                |field| field != BookField::Manufacturer || self.shop.settings.current().has_duty(Duty::Manufacturer);
+            let is_asked = |field| {
+                field != BookField::Manufacturer || self.desk.shop.settings.current().has_duty(Duty::Manufacturer)
+            };
             let fields =
                 card.iter().filter(|field| self.has(**field) && is_asked(**field)).map(|field| self.field(*field));
-            Fields::new(self.texts, fields.collect(), errors)
+            Fields::new(texts, fields.collect(), errors)
         });
         BookFormPage {
-            frame: frame(request, title),
-            desk: DeskFrame::new(self.shop, session, Section::Books),
+            frame: self.desk.frame(Section::Books, title),
             title,
             notice: None,
             form: self,
             last: None,
             lookup: None,
-            cards: [words.book(), words.sale(), words.details(), self.texts.desk_supply().ordering()]
+            cards: [words.book(), words.sale(), words.details(), texts.desk_supply().ordering()]
                 .into_iter()
                 .zip(cards)
                 .take(if self.is_of_seller { CARDS.len() - 1 } else { CARDS.len() })
@@ -303,7 +296,7 @@ impl<'a> BookForm<'a> {
 
     /// Stores the book, and returns the address of its page.
     async fn store(&self, entry: BookEntry) -> Result<String, Problem> {
-        let inventory = &self.shop.stock.inventory;
+        let inventory = &self.desk.shop.stock.inventory;
         let (item, done) = match self.edited {
             Some(item) => {
                 (inventory.edit_book(&BookEdit { item, details: entry.details, by: entry.by }).await?.id, "saved")
@@ -338,14 +331,14 @@ fn is_scanning_page(href: &str) -> bool {
 }
 
 /// Returns the classes of the shop, the default first, and the book's own if the settings do not have it.
-fn tax_class_options(shop: &Shop, texts: Texts, current: &str) -> Vec<Choice> {
+fn tax_class_options(desk: &Desk, current: &str) -> Vec<Choice> {
     let mut classes = vec![TaxClass::default()];
-    for class in shop.settings.current().tax_classes().into_iter().chain(current.parse().ok()) {
+    for class in desk.shop.settings.current().tax_classes().into_iter().chain(current.parse().ok()) {
         if !classes.contains(&class) {
             classes.push(class);
         }
     }
-    classes.iter().map(|class| Choice::new(class.to_string(), tax_class_name(texts, class))).collect()
+    classes.iter().map(|class| Choice::new(class.to_string(), tax_class_name(desk.texts, class))).collect()
 }
 
 fn values_of(book: ItemState) -> Values {
@@ -386,18 +379,15 @@ fn fingerprint(name: &str, text: &str) -> String {
     blake3::hash(format!("{name}={}", text.trim().replace('\r', "")).as_bytes()).to_hex()[..16].to_owned()
 }
 
-pub(super) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let mut form = BookForm::new(&shop, &session, &request, Values::new())?;
-    let (texts, edited) = (form.texts, form.edited);
+pub(super) async fn show(Seller(desk): Seller) -> PageResult {
+    let shop = &desk.shop;
+    let mut form = BookForm::new(&desk, Values::new())?;
+    let (texts, edited) = (form.desk.texts, form.edited);
     form.values = match edited {
         Some(id) => {
             values_of(shop.books.browse.book(id, &Seen::default()).await.map_err(Problem::from)?.value.state().clone())
         }
-        None => parse_pairs(request.query_string().as_bytes())?,
+        None => desk.query()?,
     };
     if form.is_of_seller && !form.is_used() {
         form.values.insert("condition".into(), Condition::Good.to_string());
@@ -423,11 +413,11 @@ pub(super) async fn show(
     }
     let number = shop.stock.inventory.free_number().await.unwrap_or_default();
     form.values.insert("proposed".into(), number.clone());
-    if let Some(stocked) = StockedIsbn::load(&shop, form.isbn().filter(|_| edited.is_none())).await? {
+    if let Some(stocked) = StockedIsbn::load(shop, form.isbn().filter(|_| edited.is_none())).await? {
         if form.next().is_none() && form.condition() != Some(Condition::New) {
             form.values.insert("sku".into(), number);
             form.values.entry("shelf".into()).or_insert_with(|| stocked.original().shelf().into());
-            return Ok(stocked.render(&form, &request, &session, StatusCode::OK, None, &[]));
+            return Ok(stocked.render(&desk, &form, StatusCode::OK, None, &[]));
         }
         let mut details = values_of(stocked.original().clone());
         details.retain(|name, _| {
@@ -444,16 +434,11 @@ pub(super) async fn show(
         let price = texts.money(book.cost.value.cents().into(), &shop.currency);
         (book.id, format!("{} · {} · {price}", texts.offer_title(book), book.sku.value))
     });
-    Ok(private_page(StatusCode::OK, &BookFormPage { last, lookup, ..form.page(&request, &session, errors.as_slice()) }))
+    Ok(private_page(StatusCode::OK, &BookFormPage { last, lookup, ..form.page(errors.as_slice()) }))
 }
 
-pub(super) async fn save(
-    SellerForm(session, values): SellerForm<Values>,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let mut form = BookForm::new(&shop, &session, &request, values)?;
+pub(super) async fn save(SellerForm(desk, values): SellerForm<Values>) -> PageResult {
+    let mut form = BookForm::new(&desk, values)?;
     if form.is_of_seller && !form.is_used() {
         return Err(needs_administrator().into());
     }
@@ -462,27 +447,28 @@ pub(super) async fn save(
         form.values.insert("sku".into(), form.text("proposed").into());
     }
     let is_used_copy = form.edited.is_none() && (form.is_used() || form.original().is_some());
-    let same_isbn = StockedIsbn::load(&shop, form.isbn().filter(|_| is_used_copy)).await?;
-    let (status, reason, errors) =
-        match form.parse(session.who()).and_then(|entry| form.confirm_price(entry, same_isbn.as_ref())) {
-            Err(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
-            Ok(entry) => match form.store(entry).await {
-                Ok(href) => return Ok(see_other(&form.next().unwrap_or(href))),
-                Err(problem) if problem.status == 404 => return Err(problem.into()),
-                Err(problem) => {
-                    let reason = refusal(texts, &problem);
-                    let field =
-                        problem.field.as_deref().and_then(BookField::from_name).filter(|field| form.has(*field));
-                    let error = field
-                        .map(|field| Error::in_field(field.name(), format!("{}: {reason}.", texts.book_field(field))));
-                    (status_of(&problem), error.is_none().then_some(reason), Vec::from_iter(error))
-                }
-            },
-        };
-    let notice = Some(Notice::refusal(reason.unwrap_or_else(|| texts.desk().not_saved().into())));
+    let same_isbn = StockedIsbn::load(&desk.shop, form.isbn().filter(|_| is_used_copy)).await?;
+    let (status, reason, errors) = match form
+        .parse(desk.who())
+        .and_then(|entry| form.confirm_price(entry, same_isbn.as_ref()))
+    {
+        Err(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
+        Ok(entry) => match form.store(entry).await {
+            Ok(href) => return Ok(see_other(&form.next().unwrap_or(href))),
+            Err(problem) if problem.status == 404 => return Err(problem.into()),
+            Err(problem) => {
+                let reason = refusal(desk.texts, &problem);
+                let field = problem.field.as_deref().and_then(BookField::from_name).filter(|field| form.has(*field));
+                let error = field
+                    .map(|field| Error::in_field(field.name(), format!("{}: {reason}.", desk.texts.book_field(field))));
+                (status_of(&problem), error.is_none().then_some(reason), Vec::from_iter(error))
+            }
+        },
+    };
+    let notice = Some(Notice::refusal(reason.unwrap_or_else(|| desk.texts.desk().not_saved().into())));
     Ok(match same_isbn.filter(|_| form.original().is_some()) {
-        Some(stocked) => stocked.render(&form, &request, &session, status, notice, &errors),
-        None => private_page(status, &BookFormPage { notice, ..form.page(&request, &session, &errors) }),
+        Some(stocked) => stocked.render(&desk, &form, status, notice, &errors),
+        None => private_page(status, &BookFormPage { notice, ..form.page(&errors) }),
     })
 }
 

@@ -3,25 +3,19 @@
 use crate::books::archive::{Action, format_ids, parse_ids};
 use crate::sales::rows::SaleWords;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::Seller;
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{Desk, Seller};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::code::Code;
 use domain::{Isbn, ItemId, ItemState, Problem};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use session::Seen;
 use shop::Shop;
 use shop::books::browse::Book;
-use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
-use web::failure::PageRefusal;
 use web::field::Choice;
 use web::page::{Frame, cover_href, private_page, see_other};
-use web::visitor;
 use wire::item::{BookFilter, BookListPage, BookListRequest, BookSort};
 
 /// Books per page.
@@ -40,8 +34,7 @@ const SORTS: [(BookSort, &str); 7] = [
 #[derive(Template)]
 #[template(path = "pages/desk/books.html")]
 struct BooksPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     undo: Option<Undo>,
     view: ListView,
@@ -218,57 +211,51 @@ fn pages(total: u64) -> u32 {
 }
 
 impl Row {
-    fn from_state(shop: &Shop, texts: Texts, state: ItemState) -> Self {
+    fn from_state(desk: &Desk, state: ItemState) -> Self {
         let book = Book::new(state);
         let state = book.state();
         Self {
             id: state.id,
             cover: cover_href(&book),
-            title: texts.offer_title(state),
-            authors: texts.authors(&state.authors.value),
+            title: desk.texts.offer_title(state),
+            authors: desk.texts.authors(&state.authors.value),
             series: format!("{} {}", state.series.value, state.volume.value).trim().into(),
             number: state.number(),
             topic: text::desk_topic(&state.topic.value).to_owned(),
             shelf: state.shelf().to_owned(),
-            price: texts.money(state.cost.value.cents().into(), &shop.currency),
-            sale: SaleWords::from_book(shop, texts, state),
+            price: desk.texts.money(state.cost.value.cents().into(), &desk.shop.currency),
+            sale: SaleWords::from_book(desk, state),
             count: state.count(),
         }
     }
 }
 
-pub(super) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let view: ListView = parse_pairs(request.query_string().as_bytes())?;
+pub(super) async fn show(Seller(desk): Seller) -> PageResult {
+    let view: ListView = desk.query()?;
     // Links within the list name a page, and stay in the list.
     if view.page.is_none()
-        && let Some(id) = exact_match(&shop, &view).await?
+        && let Some(id) = exact_match(&desk.shop, &view).await?
     {
         return Ok(see_other(&format!("/desk/books/{id}")));
     }
-    render(&shop, &request, &session, view, StatusCode::OK, None).await
+    render(&desk, view, StatusCode::OK, None).await
 }
 
 /// Shows a page of the list.
 pub(crate) async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
+    desk: &Desk,
     mut view: ListView,
     status: StatusCode,
     mut notice: Option<Notice>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(request);
-    let DoneQuery { done, books } = parse_pairs(request.query_string().as_bytes())?;
-    let (list, samples) = futures::join!(view.load(shop), shop.stock.inventory.samples());
+) -> PageResult {
+    let texts = desk.texts;
+    let DoneQuery { done, books } = desk.query()?;
+    let (list, samples) = futures::join!(view.load(&desk.shop), desk.shop.stock.inventory.samples());
     let mut list = match list {
         Err(problem) if problem.field.as_deref() == Some("sort") => {
             notice = Some(Notice::refusal(texts.desk_books().too_many_to_sort()));
             view.sort = BookSort::Latest;
-            view.load(shop).await?
+            view.load(&desk.shop).await?
         }
         list => list?,
     };
@@ -276,7 +263,7 @@ pub(crate) async fn render(
     // The books of the last page may just have left the list.
     if view.number() > pages(total) {
         view.page = Some(pages(total));
-        list = view.load(shop).await?;
+        list = view.load(&desk.shop).await?;
     }
     let labels = texts.desk_books();
     let (action, action_label) = match view.show {
@@ -285,15 +272,14 @@ pub(crate) async fn render(
     };
     let books = parse_ids(&books);
     let page = BooksPage {
-        frame: frame(request, labels.books()),
-        desk: DeskFrame::new(shop, session, Section::Books),
+        frame: desk.frame(Section::Books, labels.books()),
         notice,
         undo: done.map(|done| Undo { text: done.result(texts, books.len()), action: done.opposite(), books }),
         filters: view.filters(texts, &list),
         isbn: Code::read(&view.q).isbn(),
         samples: samples.ok().filter(|samples| *samples > 0).map(|samples| labels.samples_on_sale().format(samples)),
         shown: format_ids(list.books.iter().map(|book| book.id)),
-        books: list.books.into_iter().map(|state| Row::from_state(shop, texts, state)).collect(),
+        books: list.books.into_iter().map(|state| Row::from_state(desk, state)).collect(),
         empty: match view.show {
             _ if Code::read(&view.q).has_other_layout() => texts.desk_scan().other_layout(),
             _ if !view.q.trim().is_empty() || !view.shelf.trim().is_empty() => labels.no_books(),

@@ -12,24 +12,18 @@ pub(crate) use refusal::refusal;
 use crate::book_price::{format_price, missing_rate, tax_class_name};
 use crate::sales::rows::SaleWords;
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
-use desk::access::{AdministratorForm, Seller};
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{AdministratorForm, Desk, Seller};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use desk::price::parse_price;
-use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem, ProblemKind, offers};
+use domain::{IdempotencyKey, ItemId, Money, Problem, ProblemKind, offers};
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use session::Seen;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use shop::stock::inventory::{HolderState, Holding};
 use text::{Fact, Texts};
 use uuid::Uuid;
-use web::failure::PageRefusal;
-use web::page::{Frame, cover_href, parse_book_id, private_page, see_other, status_of};
-use web::visitor;
+use web::page::{cover_href, parse_book_id, private_page, see_other, status_of};
 use wire::count::{BookCount, BookedCount, CountOutcome, ShelfStock};
 
 /// Maximum units that a form adds, removes or counts. A higher number is a typing error.
@@ -38,8 +32,7 @@ const MAX_UNITS: i64 = 1_000_000;
 #[derive(Template)]
 #[template(path = "pages/desk/book.html")]
 struct BookPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     id: ItemId,
     title: String,
     isbn: Option<domain::Isbn>,
@@ -99,20 +92,21 @@ pub(super) struct BookChangeForm {
 
 impl BookChangeForm {
     /// Returns the question about a new price that the operator still has to confirm, and that price in cents.
-    async fn price_question(&self, shop: &Shop, id: ItemId, texts: Texts) -> Option<(String, u32)> {
+    async fn price_question(&self, desk: &Desk, id: ItemId) -> Option<(String, u32)> {
+        let shop = &desk.shop;
         let (old, new) = (Money::from_cents(self.was?.into()).ok()?, Money::typed(&self.value).ok()?);
-        let money = |price: Money| texts.money(price.cents().into(), &shop.currency);
+        let money = |price: Money| desk.texts.money(price.cents().into(), &shop.currency);
         if self.confirmed == Some(new.cents()) {
             return None;
         }
         if old.differs_tenfold(new) {
-            return Some((texts.desk_books().price_jump(money(old), money(new)), new.cents()));
+            return Some((desk.texts.desk_books().price_jump(money(old), money(new)), new.cents()));
         }
         let seen = Seen::default();
         let copy =
             shop.books.browse.book(id, &seen).await.ok().filter(|copy| new > old && !copy.value.state().is_new())?;
         let usual = offers::new_book(shop.books.browse.title(&copy.value, &seen).await.offers())?.cost.value;
-        offers::is_far_above_new(new, usual).then(|| (texts.used_books().far_above_new(money(usual)), new.cents()))
+        offers::is_far_above_new(new, usual).then(|| (desk.texts.used_books().far_above_new(money(usual)), new.cents()))
     }
 }
 
@@ -192,89 +186,57 @@ fn count_notice(texts: Texts, counted: u64, ordered: u64) -> Notice {
     }
 }
 
-pub(super) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query: BookQuery = parse_pairs(request.query_string().as_bytes())?;
-    let desk = DeskFrame::new(&shop, &session, Section::Books);
-    let notice = done(visitor::texts(&request), &query);
-    render(&shop, &request, StatusCode::OK, parse_book_id(&id)?, desk, notice, None).await
+pub(super) async fn show(Seller(desk): Seller, id: Path<String>) -> PageResult {
+    let query: BookQuery = desk.query()?;
+    let notice = done(desk.texts, &query);
+    render(&desk, StatusCode::OK, parse_book_id(&id)?, notice, None).await
 }
 
 /// Changes the book and redirects to its page, so that a reload changes nothing.
 pub(super) async fn change(
-    shop: Data<Shop>,
+    AdministratorForm(desk, sent): AdministratorForm<BookChangeForm>,
     id: Path<String>,
-    request: HttpRequest,
-    AdministratorForm(session, sent): AdministratorForm<BookChangeForm>,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let id = parse_book_id(&id)?;
-    let texts = visitor::texts(&request);
-    let unconfirmed = sent.price_question(&shop, id, texts).await;
-    let changed = match (Change::read(texts, &shop.currency, sent.what, &sent.value), &unconfirmed) {
-        (Ok(change), None) => {
-            apply(&shop, id, change, &sent, session.who(), texts).await.map(|applied| (change, applied))
-        }
+    let unconfirmed = sent.price_question(&desk, id).await;
+    let changed = match (Change::read(desk.texts, &desk.shop.currency, sent.what, &sent.value), &unconfirmed) {
+        (Ok(change), None) => apply(&desk, id, change, &sent).await.map(|applied| (change, applied)),
         (Ok(_), Some((question, _))) => Err(Problem::definite(409, ProblemKind::PriceJump, question)),
         (Err(problem), _) => Err(problem),
     };
     match changed {
         Ok((change, done)) => {
-            tracing::info!(operator = session.name(), who = %session.who(), item = %id, ?change, "changed at the desk");
+            tracing::info!(operator = desk.session.name(), who = %desk.who(), item = %id, ?change, "changed at the desk");
             Ok(see_other(&format!("/desk/books/{id}?done={done}")))
         }
         Err(problem) if problem.kind == ProblemKind::KeyReused => {
-            let detail = texts.desk_books().answer_lost();
-            show_again(&shop, &request, &session, id, Problem { detail: detail.into(), ..problem }, None).await
+            let detail = desk.texts.desk_books().answer_lost();
+            show_again(&desk, id, Problem { detail: detail.into(), ..problem }, None).await
         }
         Err(problem) => {
             let key = Some(sent.key).filter(|_| problem.kind != ProblemKind::Missing);
             let typed =
                 Typed { what: sent.what, value: sent.value, key, price_to_confirm: unconfirmed.map(|(_, new)| new) };
-            show_again(&shop, &request, &session, id, problem, Some(typed)).await
+            show_again(&desk, id, problem, Some(typed)).await
         }
     }
 }
 
 /// Shows the book after a form with its own address was rejected.
-pub(crate) async fn refused(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    id: ItemId,
-    problem: Problem,
-) -> Result<HttpResponse, PageRefusal> {
-    show_again(shop, request, session, id, problem, None).await
+pub(crate) async fn refused(desk: &Desk, id: ItemId, problem: Problem) -> PageResult {
+    show_again(desk, id, problem, None).await
 }
 
-async fn show_again(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    id: ItemId,
-    problem: Problem,
-    typed: Option<Typed>,
-) -> Result<HttpResponse, PageRefusal> {
-    let (status, desk) = (status_of(&problem), DeskFrame::new(shop, session, Section::Books));
-    render(shop, request, status, id, desk, Some(Notice::refusal(refusal(visitor::texts(request), &problem))), typed)
-        .await
+async fn show_again(desk: &Desk, id: ItemId, problem: Problem, typed: Option<Typed>) -> PageResult {
+    render(desk, status_of(&problem), id, Some(Notice::refusal(refusal(desk.texts, &problem))), typed).await
 }
 
 /// Makes a change. Returns its name and result for the address of the next page.
-async fn apply(
-    shop: &Shop,
-    id: ItemId,
-    change: Change,
-    form: &BookChangeForm,
-    by: &OperatorName,
-    texts: Texts,
-) -> Result<String, Problem> {
-    let inventory = &shop.stock.inventory;
+async fn apply(desk: &Desk, id: ItemId, change: Change, form: &BookChangeForm) -> Result<String, Problem> {
+    let by = desk.who();
+    let inventory = &desk.shop.stock.inventory;
     let key = form.key.parse::<IdempotencyKey>();
-    let key = key.map_err(|_| Problem::missing("key", texts.desk_books().no_form_key()));
+    let key = key.map_err(|_| Problem::missing("key", desk.texts.desk_books().no_form_key()));
     match change {
         Change::Price(price) => inventory.set_price(id, price, by).await.map(|_| "price".into()),
         Change::Difference(units) => {
@@ -293,7 +255,7 @@ async fn apply(
                 }
                 CountOutcome::Repeated => Ok("counted-before".into()),
                 CountOutcome::Outdated => {
-                    Err(Problem::definite(409, ProblemKind::CountOutdated, texts.desk_books().count_outdated()))
+                    Err(Problem::definite(409, ProblemKind::CountOutdated, desk.texts.desk_books().count_outdated()))
                 }
                 CountOutcome::Failed(problem) => Err(*problem),
             }
@@ -302,14 +264,14 @@ async fn apply(
 }
 
 async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
+    desk: &Desk,
     status: StatusCode,
     id: ItemId,
-    desk: DeskFrame,
     notice: Option<Notice>,
     typed: Option<Typed>,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
+    let shop = &desk.shop;
+    let texts = desk.texts;
     let seen = Seen::default();
     let (found, holdings, shelf) = futures::join!(
         shop.books.browse.book(id, &seen),
@@ -318,14 +280,12 @@ async fn render(
     );
     let found = found.map_err(Problem::from)?;
     let state = found.value.state();
-    let texts = visitor::texts(request);
     let cents = state.cost.value.cents();
     let sent = |what| typed.as_ref().filter(|typed| typed.what == what).map(|typed| typed.value.clone());
     Ok(private_page(
         status,
         &BookPage {
-            frame: frame(request, &state.title.value),
-            desk,
+            frame: desk.frame(Section::Books, &state.title.value),
             id,
             title: texts.offer_title(state),
             isbn: state.isbn.value,
@@ -335,7 +295,7 @@ async fn render(
             cents,
             price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
             price: texts.money(cents.into(), &shop.currency),
-            sale: SaleWords::from_book(shop, texts, state),
+            sale: SaleWords::from_book(desk, state),
             price_typed: sent(ChangedValue::Price)
                 .unwrap_or_else(|| format_price(texts, &shop.currency, state.cost.value)),
             tax_class: tax_class_name(texts, &state.tax_class.value),

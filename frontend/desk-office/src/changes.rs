@@ -3,12 +3,11 @@
 pub(crate) mod row;
 
 use actix_web::http::StatusCode;
-use actix_web::web::{Bytes, Data};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Bytes;
 use askama::Template;
-use desk::access::Administrator;
+use desk::access::{Administrator, Desk};
 use desk::csv;
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::calendar::Zone;
 use domain::change::{Change, ChangePlace, Changed};
 use domain::csv::Dialect;
@@ -17,15 +16,11 @@ use domain::{BookField, ChangeKind, ItemId, OrderNumber, Problem};
 use futures::stream;
 use row::Row;
 use serde::Deserialize;
-use serve::input::parse_pairs;
-use shop::Shop;
 use std::io;
 use text::Texts;
 use text::formats::Moment;
 use web::cursor::ChangeCursor;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 /// Changes per page.
 const PAGE: usize = 50;
@@ -38,8 +33,7 @@ const COLUMNS: [&str; 11] =
 #[derive(Template)]
 #[template(path = "pages/desk/changes.html")]
 struct ChangesPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     heading: String,
     /// The id of a book, as it was typed.
     book: String,
@@ -65,8 +59,8 @@ struct ChangeLogQuery {
 }
 
 impl ChangeLogQuery {
-    fn read(request: &HttpRequest) -> Result<Self, Problem> {
-        parse_pairs(request.query_string().as_bytes())
+    fn read(desk: &Desk) -> Result<Self, Problem> {
+        desk.query()
     }
 
     /// Returns the id of the chosen book, if any.
@@ -85,30 +79,26 @@ impl ChangeLogQuery {
     }
 }
 
-pub(super) async fn list(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query = ChangeLogQuery::read(&request)?;
-    let desk = DeskFrame::new(&shop, &session, Section::Books);
-    let texts = visitor::texts(&request);
-    let (Ok(item), before) = (query.item(texts), query.before()?) else {
-        let notice = Some(Notice::refusal(texts.desk_changes().invalid_number()));
-        let page = ChangesPage { notice, ..page(&request, desk, query.book, None) };
+pub(super) async fn list(Administrator(desk): Administrator) -> PageResult {
+    let query = ChangeLogQuery::read(&desk)?;
+    let (Ok(item), before) = (query.item(desk.texts), query.before()?) else {
+        let notice = Some(Notice::refusal(desk.texts.desk_changes().invalid_number()));
+        let page = ChangesPage { notice, ..page(&desk, query.book, None) };
         return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &page));
     };
-    let mut changes = shop.changes.list(item, before, PAGE + 1).await?;
+    let mut changes = desk.shop.changes.list(item, before, PAGE + 1).await?;
     let more = changes.len() > PAGE;
     changes.truncate(PAGE);
     let last = changes.last().filter(|_| more).map(|last| ChangeCursor(last.place));
-    let empty = page(&request, desk, query.book, item);
+    let empty = page(&desk, query.book, item);
     let page = ChangesPage {
         next: last.map(|last| format!("/desk/changes?book={}&cursor={last}", number(item))),
         later: before.is_some(),
         changes: changes
             .into_iter()
-            .map(|change| Row::from_change(change, texts, &shop.currency, shop.settings.current().zone()))
+            .map(|change| {
+                Row::from_change(change, desk.texts, &desk.shop.currency, desk.shop.settings.current().zone())
+            })
             .collect(),
         ..empty
     };
@@ -116,15 +106,14 @@ pub(super) async fn list(
 }
 
 /// Returns the page without any changes.
-fn page(request: &HttpRequest, desk: DeskFrame, book: String, item: Option<ItemId>) -> ChangesPage {
-    let texts = visitor::texts(request).desk_changes();
+fn page(desk: &Desk, book: String, item: Option<ItemId>) -> ChangesPage {
+    let texts = desk.texts.desk_changes();
     let (heading, nothing) = match item {
         Some(item) => (texts.of_book(item), texts.none_of_book()),
         None => (texts.title().to_owned(), texts.none()),
     };
     ChangesPage {
-        frame: frame(request, &heading),
-        desk,
+        frame: desk.frame(Section::Books, &heading),
         heading,
         book,
         notice: None,
@@ -147,15 +136,15 @@ fn order(number: Option<OrderNumber>) -> String {
 }
 
 /// Returns the file with all changes, or with those of one book, latest first.
-pub(super) async fn csv(_: Administrator, shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let item = ChangeLogQuery::read(&request)?.item(visitor::texts(&request))?;
+pub(super) async fn csv(Administrator(desk): Administrator) -> PageResult {
+    let item = ChangeLogQuery::read(&desk)?.item(desk.texts)?;
     // The first part is loaded before the response starts, so that an error is shown as a page.
-    let first = shop.changes.list(item, None, EXPORT_BATCH).await?;
+    let first = desk.shop.changes.list(item, None, EXPORT_BATCH).await?;
     let name = item.map_or_else(|| "changes.csv".to_owned(), |item| format!("changes-{item}.csv"));
-    let dialect = csv::dialect(&request)?;
+    let dialect = csv::dialect(&desk.request)?;
     let begin = (Some(first), dialect.row(COLUMNS));
     let rows = stream::try_unfold(begin, move |(part, mut text)| {
-        let shop = shop.clone();
+        let shop = desk.shop.clone();
         async move {
             let Some(part) = part else { return Ok(None) };
             let settings = shop.settings.current();

@@ -3,12 +3,11 @@
 mod form;
 
 use crate::books::refusal;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::Problem;
 use domain::calendar::Date;
 use domain::discount::CodeName;
@@ -17,16 +16,12 @@ pub(crate) use form::CodeForm;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pricing::DiscountCode;
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use settings::ShopSettings;
-use shop::Shop;
 use shop::buying::codes::{MAX_CODES, Saved};
-use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
-use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::form_fields::Fields;
-use web::page::{Frame, private_page, see_other, status_of};
+use web::page::{private_page, see_other, status_of};
 use web::visitor;
 
 const PATH: &str = "/desk/discounts";
@@ -34,8 +29,7 @@ const PATH: &str = "/desk/discounts";
 #[derive(Template)]
 #[template(path = "pages/desk/discounts.html")]
 struct CodesPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     /// The code that was just saved, with its link.
     saved: Option<(String, String)>,
     /// The form that would bring back the code that was just deleted.
@@ -47,8 +41,7 @@ struct CodesPage {
 #[derive(Template)]
 #[template(path = "pages/desk/discount_code.html")]
 struct CodePage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: &'static str,
     notice: Option<Notice>,
     errors: Vec<Error>,
@@ -71,12 +64,12 @@ struct Row {
 }
 
 impl Row {
-    fn new(shop: &Shop, request: &HttpRequest, code: &DiscountCode, uses: Option<u64>) -> Self {
-        let texts = visitor::texts(request);
-        let (words, today) = (texts.desk_discounts(), shop.settings.current().today());
-        let mut conditions = form::scope_name(shop, texts, &code.scope);
+    fn new(desk: &Desk, code: &DiscountCode, uses: Option<u64>) -> Self {
+        let texts = desk.texts;
+        let (words, today) = (texts.desk_discounts(), desk.shop.settings.current().today());
+        let mut conditions = form::scope_name(desk, &code.scope);
         if !code.minimum.is_zero() {
-            let minimum = texts.money(code.minimum.cents().into(), &shop.currency);
+            let minimum = texts.money(code.minimum.cents().into(), &desk.shop.currency);
             conditions = format!("{conditions} · {}: {minimum}", words.minimum());
         }
         let uses = uses.zip(code.max_uses.map(u64::from));
@@ -88,8 +81,8 @@ impl Row {
         let has_expired = code.days.last.is_some_and(|last| last < today);
         Self {
             name: code.name.to_string(),
-            link: link(shop, request, &code.name),
-            benefit: texts.benefit(code.benefit, &shop.currency),
+            link: link(desk, &code.name),
+            benefit: texts.benefit(code.benefit, &desk.shop.currency),
             conditions,
             days: texts.days(code.days),
             state: match (is_planned, has_expired) {
@@ -104,10 +97,14 @@ impl Row {
 }
 
 /// Returns the address that enters a code for a customer.
-fn link(shop: &Shop, request: &HttpRequest, name: &CodeName) -> String {
-    let settings = shop.settings.current();
+fn link(desk: &Desk, name: &CodeName) -> String {
+    let settings = desk.shop.settings.current();
     let path = format!("/cart?code={}", encode(name.as_str()).replace("%2D", "-"));
-    if settings.url().is_empty() { visitor::origin(request).unwrap_or_default() + &path } else { settings.link(&path) }
+    if settings.url().is_empty() {
+        visitor::origin(&desk.request).unwrap_or_default() + &path
+    } else {
+        settings.link(&path)
+    }
 }
 
 fn encode(text: &str) -> String {
@@ -123,26 +120,20 @@ struct CodesQuery {
     edit: String,
 }
 
-pub(crate) async fn list(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query: CodesQuery = parse_pairs(request.query_string().as_bytes())?;
-    let texts = visitor::texts(&request);
+pub(crate) async fn list(Administrator(desk): Administrator) -> PageResult {
+    let shop = &desk.shop;
+    let query: CodesQuery = desk.query()?;
     let codes = shop.buying.codes.all().await?;
     let uses = shop.buying.codes.uses(&codes).await?;
-    let rows: Vec<Row> =
-        codes.iter().map(|code| Row::new(&shop, &request, code, uses.get(&code.name).copied())).collect();
+    let rows: Vec<Row> = codes.iter().map(|code| Row::new(&desk, code, uses.get(&code.name).copied())).collect();
     let deleted = serde_json::from_str::<DiscountCode>(&query.deleted).ok();
     let deleted = deleted.filter(|code| rows.iter().all(|row| row.name != code.name.as_str()));
     let page = CodesPage {
-        frame: frame(&request, texts.desk_discounts().title()),
-        desk: DeskFrame::new(&shop, &session, Section::Discounts),
+        frame: desk.frame(Section::Discounts, desk.texts.desk_discounts().title()),
         saved: rows.iter().find(|row| row.name == query.saved).map(|row| (row.name.clone(), row.link.clone())),
-        deleted: deleted.map(|code| CodeForm::from_code(texts, &shop.currency, &code)),
+        deleted: deleted.map(|code| CodeForm::from_code(desk.texts, &shop.currency, &code)),
         rows,
-        legal_notes: legal_notes(&shop.settings.current(), texts, &shop.currency),
+        legal_notes: legal_notes(&shop.settings.current(), desk.texts, &shop.currency),
     };
     Ok(private_page(StatusCode::OK, &page))
 }
@@ -152,63 +143,45 @@ pub(crate) struct DeleteForm {
     delete: CodeName,
 }
 
-pub(crate) async fn delete(
-    shop: Data<Shop>,
-    AdministratorForm(session, form): AdministratorForm<DeleteForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let Some(code) = shop.buying.codes.delete(&form.delete).await? else { return Ok(see_other(PATH)) };
-    shop.changes.record(session.who(), Note::CodeDeleted(code.name.to_string())).await;
+pub(crate) async fn delete(AdministratorForm(desk, form): AdministratorForm<DeleteForm>) -> PageResult {
+    let Some(code) = desk.shop.buying.codes.delete(&form.delete).await? else { return Ok(see_other(PATH)) };
+    desk.shop.changes.record(desk.who(), Note::CodeDeleted(code.name.to_string())).await;
     Ok(see_other(&format!("{PATH}?deleted={}", encode(&serde_json::json!(code).to_string()))))
 }
 
-pub(crate) async fn edit(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query: CodesQuery = parse_pairs(request.query_string().as_bytes())?;
+pub(crate) async fn edit(Administrator(desk): Administrator) -> PageResult {
+    let query: CodesQuery = desk.query()?;
     let mut form = CodeForm::default();
     if !query.edit.is_empty() {
-        let codes = shop.buying.codes.all().await?;
+        let codes = desk.shop.buying.codes.all().await?;
         let Some(code) = codes.iter().find(|code| code.name.as_str() == query.edit) else { return Ok(see_other(PATH)) };
-        form = CodeForm::from_code(visitor::texts(&request), &shop.currency, code);
+        form = CodeForm::from_code(desk.texts, &desk.shop.currency, code);
     }
-    Ok(render(&shop, &request, &session, &form, Ok(Vec::new())).await)
+    Ok(render(&desk, &form, Ok(Vec::new())).await)
 }
 
-pub(crate) async fn save(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<CodeForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn save(AdministratorForm(desk, form): AdministratorForm<CodeForm>) -> PageResult {
     let former = form.former.parse::<CodeName>().ok();
     // Staff can edit or bring back a code that has expired.
-    let earliest = if former.is_some() { Date::MIN } else { shop.settings.current().today() };
-    let errors = match form.read(texts, &shop.currency, earliest) {
+    let earliest = if former.is_some() { Date::MIN } else { desk.shop.settings.current().today() };
+    let errors = match form.read(desk.texts, &desk.shop.currency, earliest) {
         Err(errors) => Ok(errors),
-        Ok(code) => match shop.buying.codes.save(&code, former.as_ref()).await {
+        Ok(code) => match desk.shop.buying.codes.save(&code, former.as_ref()).await {
             Ok(Saved::Done) => {
-                shop.changes.record(session.who(), Note::CodeSaved(code.name.to_string())).await;
+                desk.shop.changes.record(desk.who(), Note::CodeSaved(code.name.to_string())).await;
                 return Ok(see_other(&format!("{PATH}?saved={}", encode(code.name.as_str()))));
             }
-            Ok(Saved::NameTaken) => Ok(vec![Error::in_field("name", texts.desk_discounts().code_taken())]),
-            Ok(Saved::Full) => Ok(vec![Error::in_field("", texts.desk_discounts().too_many_codes(MAX_CODES))]),
+            Ok(Saved::NameTaken) => Ok(vec![Error::in_field("name", desk.texts.desk_discounts().code_taken())]),
+            Ok(Saved::Full) => Ok(vec![Error::in_field("", desk.texts.desk_discounts().too_many_codes(MAX_CODES))]),
             Err(problem) => Err(problem),
         },
     };
-    Ok(render(&shop, &request, &session, &form, errors).await)
+    Ok(render(&desk, &form, errors).await)
 }
 
 /// Shows the form with its errors, or with the reason why it could not be saved.
-async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    form: &CodeForm,
-    errors: Result<Vec<Error>, Problem>,
-) -> HttpResponse {
-    let texts = visitor::texts(request);
+async fn render(desk: &Desk, form: &CodeForm, errors: Result<Vec<Error>, Problem>) -> HttpResponse {
+    let texts = desk.texts;
     let (status, notice, errors) = match errors {
         Ok(errors) if errors.is_empty() => (StatusCode::OK, None, errors),
         Ok(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
@@ -217,14 +190,13 @@ async fn render(
     let title =
         if form.former.is_empty() { texts.desk_discounts().new_code() } else { texts.desk_discounts().edit_code() };
     let page = CodePage {
-        frame: frame(request, title),
-        desk: DeskFrame::new(shop, session, Section::Discounts),
+        frame: desk.frame(Section::Discounts, title),
         title,
         notice,
         former: &form.former,
-        fields: Fields::new(texts, form.fields(shop, texts).await, &errors),
+        fields: Fields::new(texts, form.fields(desk).await, &errors),
         errors,
-        legal_notes: legal_notes(&shop.settings.current(), texts, &shop.currency),
+        legal_notes: legal_notes(&desk.shop.settings.current(), texts, &desk.shop.currency),
     };
     private_page(status, &page)
 }

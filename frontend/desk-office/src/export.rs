@@ -1,34 +1,27 @@
 //! `/desk/books.csv`: all books that are not archived, with the columns of an import.
 
-use actix_web::web::{Bytes, Data};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Bytes;
 use book_files::ExportOptions;
 use desk::access::Administrator;
 use desk::csv;
+use desk::page::PageResult;
 use domain::csv::Dialect;
 use futures::{StreamExt, stream};
 use serde::Deserialize;
-use serve::input::parse_pairs;
-use shop::Shop;
 use std::io;
-use web::failure::PageRefusal;
 
 #[derive(Deserialize)]
 struct ExportQuery {
     units: Option<String>,
 }
 
-pub(super) async fn download(
-    _: Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query: ExportQuery = parse_pairs(request.query_string().as_bytes())?;
+pub(super) async fn download(Administrator(desk): Administrator) -> PageResult {
+    let query: ExportQuery = desk.query()?;
     let options =
-        ExportOptions { units: query.units.is_some(), semicolons: csv::dialect(&request)? == Dialect::Semicolon };
+        ExportOptions { units: query.units.is_some(), semicolons: csv::dialect(&desk.request)? == Dialect::Semicolon };
     // Read first, so that an outage shows a page and no broken download.
-    let first = shop.books.imports.export_page(None).await?;
-    let rows = stream::try_unfold((shop, first), move |(shop, books)| async move {
+    let first = desk.shop.books.imports.export_page(None).await?;
+    let rows = stream::try_unfold((desk.shop, first), move |(shop, books)| async move {
         let Some(last) = books.last() else { return Ok(None) };
         let next = shop.books.imports.export_page(Some(last.id)).await.map_err(io::Error::other)?;
         // With the copies of unpacked orders, because a count that is imported subtracts them.

@@ -12,21 +12,18 @@ mod questions;
 mod status_text;
 
 use crate::upload;
-use actix_multipart::Multipart;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::{Bytes, Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::{Bytes, Path};
 use askama::Template;
 use book_files::Mapping;
-use desk::access::{Administrator, AdministratorEvents, AdministratorForm, AdministratorUpload, NoFields, role};
+use desk::access::{Administrator, AdministratorEvents, AdministratorForm, AdministratorUpload, Desk, NoFields};
 use desk::csv;
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::{Problem, ProblemKind};
 use example::Example;
 use futures::stream;
 use progress::{Progress, translate_row};
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use status_text::{file_name, state};
 use std::collections::BTreeMap;
 use text::Texts;
@@ -35,15 +32,14 @@ use uuid::Uuid;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::field::Choice;
-use web::page::{Frame, private_page, see_other, status_of};
+use web::page::{private_page, see_other, status_of};
 use web::visitor;
 use wire::import::{FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Status};
 
 #[derive(Template)]
 #[template(path = "pages/desk/imports.html")]
 struct ImportsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     example: Example,
     /// The content of the form.
@@ -68,7 +64,8 @@ struct Listed {
 }
 
 impl Listed {
-    fn from_status(shop: &Shop, texts: Texts, catalog: &str, status: &Status) -> Self {
+    fn from_status(desk: &Desk, catalog: &str, status: &Status) -> Self {
+        let texts = desk.texts;
         Self {
             href: href(catalog, status.id),
             name: file_name(texts, status),
@@ -78,7 +75,7 @@ impl Listed {
                 (supplier, false) => texts.supplier_lists().list_of(supplier),
             },
             who: status.options.by.to_string(),
-            when: texts.moment(status.began_ms, shop.settings.current().zone()),
+            when: texts.moment(status.began_ms, desk.shop.settings.current().zone()),
             state: state(texts, status),
         }
     }
@@ -87,8 +84,7 @@ impl Listed {
 #[derive(Template)]
 #[template(path = "pages/desk/import.html")]
 struct ImportPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     upload: Listed,
     over: bool,
@@ -100,9 +96,9 @@ fn href(catalog: &str, id: Uuid) -> String {
 }
 
 /// Returns the content of a new form.
-fn new_form(shop: &Shop, session: &OperatorSession) -> ImportOptions {
-    let country = shop.settings.current().country().map(|country| country.to_string()).unwrap_or_default();
-    ImportOptions { by: session.who().clone(), country, check_only: true, ..ImportOptions::default() }
+fn new_form(desk: &Desk) -> ImportOptions {
+    let country = desk.shop.settings.current().country().map(|country| country.to_string()).unwrap_or_default();
+    ImportOptions { by: desk.who().clone(), country, check_only: true, ..ImportOptions::default() }
 }
 
 /// Returns why an import failed or can't be shown, in the operator's language.
@@ -115,88 +111,59 @@ fn refusal(texts: Texts, problem: &Problem) -> String {
     }
 }
 
-pub(super) async fn list(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> HttpResponse {
-    page(&shop, &request, &session, new_form(&shop, &session), None).await
+pub(super) async fn list(Administrator(desk): Administrator) -> HttpResponse {
+    page(&desk, new_form(&desk), None).await
 }
 
 /// Shows the form and the list of imports, with the reason why the last request failed.
-async fn page(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    options: ImportOptions,
-    refused: Option<Problem>,
-) -> HttpResponse {
-    let texts = visitor::texts(request);
-    let imports = shop.books.imports.list().await;
+async fn page(desk: &Desk, options: ImportOptions, refused: Option<Problem>) -> HttpResponse {
+    let texts = desk.texts;
+    let imports = desk.shop.books.imports.list().await;
     let page = ImportsPage {
-        frame: frame(request, texts.desk_imports().title()),
-        desk: DeskFrame::new(shop, session, Section::Books),
+        frame: desk.frame(Section::Books, texts.desk_imports().title()),
         notice: refused.as_ref().map(|problem| Notice::refusal(refusal(texts, problem))),
-        example: Example::new(texts, &shop.currency),
+        example: Example::new(texts, &desk.shop.currency),
         has_options: options
             != ImportOptions {
                 name: options.name.clone(),
                 supplier: options.supplier.clone(),
                 answers: options.answers.clone(),
-                ..new_form(shop, session)
+                ..new_form(desk)
             },
         options,
         encodings: encodings::choices(texts),
-        suppliers: shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
+        suppliers: desk.shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
         most_mib: MAX_BYTES >> 20,
-        imports: imports.iter().map(|(catalog, status)| Listed::from_status(shop, texts, catalog, status)).collect(),
+        imports: imports.iter().map(|(catalog, status)| Listed::from_status(desk, catalog, status)).collect(),
     };
     private_page(refused.as_ref().map_or(StatusCode::OK, status_of), &page)
 }
 
 /// Receives a file and redirects to the page with its progress.
-pub(super) async fn send(
-    AdministratorUpload(session): AdministratorUpload,
-    shop: Data<Shop>,
-    request: HttpRequest,
-    form: Multipart,
-) -> Result<HttpResponse, PageRefusal> {
-    let mut options = new_form(&shop, &session);
-    Ok(match upload::receive(&shop, &session, &request, form, &mut options).await {
+pub(super) async fn send(AdministratorUpload(desk, form): AdministratorUpload<upload::ImportRules>) -> PageResult {
+    let mut options = new_form(&desk);
+    Ok(match upload::receive(&desk, form, &mut options).await {
         Ok((catalog, id)) => {
-            tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file was uploaded at the desk");
+            tracing::info!(operator = desk.session.name(), who = %desk.who(), catalog, %id, "a file was uploaded at the desk");
             see_other(&href(&catalog, id))
         }
-        Err(problem) => page(&shop, &request, &session, options, Some(problem)).await,
+        Err(problem) => page(&desk, options, Some(problem)).await,
     })
 }
 
-pub(super) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    place: Path<(String, String)>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    Ok(import_page(&shop, &request, &session, parse_place(&request, &place)?, None).await)
+pub(super) async fn show(Administrator(desk): Administrator, place: Path<(String, String)>) -> PageResult {
+    Ok(import_page(&desk, parse_place(&desk, &place)?, None).await)
 }
 
-async fn import_page(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    (catalog, id): (&str, Uuid),
-    refused: Option<Problem>,
-) -> HttpResponse {
-    let texts = visitor::texts(request);
-    let (status, progress) = match Progress::load(shop, session, texts, (catalog, id)).await {
+async fn import_page(desk: &Desk, (catalog, id): (&str, Uuid), refused: Option<Problem>) -> HttpResponse {
+    let (status, progress) = match Progress::load(desk, (catalog, id)).await {
         Ok(progress) => progress,
-        Err(problem) => return page(shop, request, session, new_form(shop, session), Some(problem)).await,
+        Err(problem) => return page(desk, new_form(desk), Some(problem)).await,
     };
-    let upload = Listed::from_status(shop, texts, catalog, &status);
+    let upload = Listed::from_status(desk, catalog, &status);
     let page = ImportPage {
-        frame: frame(request, &upload.name),
-        desk: DeskFrame::new(shop, session, Section::Books),
-        notice: refused.as_ref().map(|problem| Notice::refusal(refusal(texts, problem))),
+        frame: desk.frame(Section::Books, &upload.name),
+        notice: refused.as_ref().map(|problem| Notice::refusal(refusal(desk.texts, problem))),
         upload,
         over: has_ended(&status),
         progress,
@@ -205,14 +172,12 @@ async fn import_page(
 }
 
 pub(super) async fn cancel(
-    shop: Data<Shop>,
+    AdministratorForm(desk, _): AdministratorForm<NoFields>,
     place: Path<(String, String)>,
-    request: HttpRequest,
-    AdministratorForm(session, _): AdministratorForm<NoFields>,
-) -> Result<HttpResponse, PageRefusal> {
-    let (catalog, id) = parse_place(&request, &place)?;
-    shop.books.imports.cancel(catalog, id).await.map_err(|problem| back(&request, problem))?;
-    tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "an import was cancelled at the desk");
+) -> PageResult {
+    let (catalog, id) = parse_place(&desk, &place)?;
+    desk.shop.books.imports.cancel(catalog, id).await.map_err(|problem| back(&desk, problem))?;
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), catalog, %id, "an import was cancelled at the desk");
     Ok(see_other(&href(catalog, id)))
 }
 
@@ -222,26 +187,22 @@ fn has_ended(status: &Status) -> bool {
 }
 
 pub(super) async fn undo(
-    shop: Data<Shop>,
+    AdministratorForm(desk, _): AdministratorForm<NoFields>,
     place: Path<(String, String)>,
-    request: HttpRequest,
-    AdministratorForm(session, _): AdministratorForm<NoFields>,
-) -> Result<HttpResponse, PageRefusal> {
-    let (catalog, id) = parse_place(&request, &place)?;
-    shop.books.imports.undo(catalog, id, session.who()).await.map_err(|problem| back(&request, problem))?;
+) -> PageResult {
+    let (catalog, id) = parse_place(&desk, &place)?;
+    desk.shop.books.imports.undo(catalog, id, desk.who()).await.map_err(|problem| back(&desk, problem))?;
     Ok(see_other(&href(catalog, id)))
 }
 
 /// Checks or imports the uploaded file again, with the chosen columns or other options.
 pub(super) async fn import_again(
-    shop: Data<Shop>,
+    AdministratorForm(desk, form): AdministratorForm<BTreeMap<String, String>>,
     place: Path<(String, String)>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<BTreeMap<String, String>>,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let value = |name: &str| form.get(name).map(String::as_str).unwrap_or_default();
-    let (catalog, id) = parse_place(&request, &place)?;
-    let status = shop.books.imports.status(catalog, id).await.map_err(|problem| back(&request, problem))?;
+    let (catalog, id) = parse_place(&desk, &place)?;
+    let status = desk.shop.books.imports.status(catalog, id).await.map_err(|problem| back(&desk, problem))?;
     let has_columns = form.keys().any(|name| name.starts_with("column-"));
     let map = match (status.export.is_empty(), has_columns) {
         (false, _) => export_mapping(&status, &form),
@@ -249,7 +210,7 @@ pub(super) async fn import_again(
         (true, false) => status.options.map.clone(),
     };
     let options = ImportOptions {
-        by: session.who().clone(),
+        by: desk.who().clone(),
         map,
         check_only: value("what") != "import" || form.contains_key("ask_again"),
         skip_bad: !value("skip_bad").is_empty(),
@@ -259,10 +220,10 @@ pub(super) async fn import_again(
         digest: value("digest").into(),
         ..status.options
     };
-    if let Err(problem) = shop.books.imports.import_again(catalog, id, &options).await {
-        return Ok(import_page(&shop, &request, &session, (catalog, id), Some(problem)).await);
+    if let Err(problem) = desk.shop.books.imports.import_again(catalog, id, &options).await {
+        return Ok(import_page(&desk, (catalog, id), Some(problem)).await);
     }
-    tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file is being imported with different options");
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), catalog, %id, "a file is being imported with different options");
     Ok(see_other(&href(catalog, id)))
 }
 
@@ -298,23 +259,22 @@ fn export_mapping(status: &Status, sent: &BTreeMap<String, String>) -> String {
 
 /// Streams the progress until the import is over.
 pub(super) async fn events(
-    AdministratorEvents(session): AdministratorEvents,
-    shop: Data<Shop>,
+    AdministratorEvents(desk): AdministratorEvents,
     place: Path<(String, String)>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let (catalog, id) = parse_place(&request, &place).map(|(catalog, id)| (catalog.to_owned(), id))?;
+) -> PageResult {
+    let (catalog, id) = parse_place(&desk, &place).map(|(catalog, id)| (catalog.to_owned(), id))?;
     // An unknown import is an error, not an empty stream.
-    shop.books.imports.status(&catalog, id).await.map_err(|problem| back(&request, problem))?;
-    let Some(place) = shop.people.staff.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
-    let texts = visitor::texts(&request);
+    desk.shop.books.imports.status(&catalog, id).await.map_err(|problem| back(&desk, problem))?;
+    let Some(place) = desk.shop.people.staff.watchers.place(visitor::address(&desk.request)) else {
+        return Ok(no_place());
+    };
     let mut over = false;
     Ok(going_on(place, async move || {
-        if over || role(&shop, &session).is_none() {
+        if over || !desk.is_signed_in() {
             return LiveUpdate::Over;
         }
         // The catalog may answer again in a second, and the browser reconnects.
-        let Ok((status, progress)) = Progress::load(&shop, &session, texts, (&catalog, id)).await else {
+        let Ok((status, progress)) = Progress::load(&desk, (&catalog, id)).await else {
             return LiveUpdate::Over;
         };
         over = has_ended(&status);
@@ -324,27 +284,22 @@ pub(super) async fn events(
 }
 
 /// Returns the bad rows as a CSV file.
-pub(super) async fn bad_rows(
-    _: Administrator,
-    shop: Data<Shop>,
-    place: Path<(String, String)>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let (catalog, id) = parse_place(&request, &place)?;
-    let rows = shop.books.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(|problem| back(&request, problem))?;
-    let dialect = csv::dialect(&request)?;
+pub(super) async fn bad_rows(Administrator(desk): Administrator, place: Path<(String, String)>) -> PageResult {
+    let (catalog, id) = parse_place(&desk, &place)?;
+    let rows = desk.shop.books.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(|problem| back(&desk, problem))?;
+    let dialect = csv::dialect(&desk.request)?;
     let mut text = dialect.row(["place", "field", "why"]);
-    let rows = rows.iter().map(|row| translate_row(visitor::texts(&request), row));
+    let rows = rows.iter().map(|row| translate_row(desk.texts, row));
     text.extend(rows.map(|row| dialect.row([row.place, row.field, row.reason])));
     Ok(csv::file("bad-rows.csv", stream::once(std::future::ready(Ok(Bytes::from(text))))))
 }
 
-fn back(request: &HttpRequest, problem: Problem) -> PageRefusal {
-    let detail = refusal(visitor::texts(request), &problem);
+fn back(desk: &Desk, problem: Problem) -> PageRefusal {
+    let detail = refusal(desk.texts, &problem);
     PageRefusal::from(Problem { detail, ..problem }).with_way_back("/desk/imports".to_owned())
 }
 
-fn parse_place<'a>(request: &HttpRequest, place: &'a (String, String)) -> Result<(&'a str, Uuid), PageRefusal> {
-    let none = || back(request, Problem::definite(404, ProblemKind::NoSuchImport, "There is no such import."));
+fn parse_place<'a>(desk: &Desk, place: &'a (String, String)) -> Result<(&'a str, Uuid), PageRefusal> {
+    let none = || back(desk, Problem::definite(404, ProblemKind::NoSuchImport, "There is no such import."));
     Ok((place.0.as_str(), Uuid::try_parse(&place.1).map_err(|_| none())?))
 }

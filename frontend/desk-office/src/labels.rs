@@ -1,21 +1,17 @@
 //! `/desk/books/labels`: asks for the paper, and returns the labels of some books as a PDF file.
 
 use crate::books::archive::parse_ids;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION};
-use actix_web::web::{Data, block};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::block;
 use askama::Template;
 use desk::access::Seller;
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use document_text::labels::{Label, Paper, write_pdf};
 use domain::{ItemId, Problem, ProblemKind};
 use serde::Deserialize;
-use serve::input::parse_pairs;
-use shop::Shop;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 const MAX_LABELS: usize = 500;
 
@@ -38,8 +34,7 @@ enum PaperName {
 #[derive(Template)]
 #[template(path = "pages/desk/labels.html")]
 struct LabelsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     books: String,
     /// Each book with its title.
@@ -48,22 +43,18 @@ struct LabelsPage {
     print: Option<String>,
 }
 
-pub(super) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(super) async fn show(Seller(desk): Seller) -> PageResult {
+    let texts = desk.texts;
     let words = texts.used_books();
-    let query: LabelQuery = parse_pairs(request.query_string().as_bytes())?;
+    let query: LabelQuery = desk.query()?;
     let items = parse_ids(&query.books);
     if items.len() > MAX_LABELS {
         return Err(Problem::invalid("books", words.too_many_labels(MAX_LABELS)).into());
     }
-    let books = shop.books.browse.books_by_id(items).await?;
+    let books = desk.shop.books.browse.books_by_id(items).await?;
     let rows: Vec<_> = books
         .iter()
-        .map(|book| (book.id(), texts.offer_title(book.state()), Label::new(texts, &shop.currency, book.state())))
+        .map(|book| (book.id(), texts.offer_title(book.state()), Label::new(texts, &desk.shop.currency, book.state())))
         .collect();
     let labels: Vec<Label> = rows.iter().map(|(.., label)| label.clone()).collect();
     let print = (!labels.is_empty()).then(|| words.print().format(labels.len() as u64));
@@ -87,9 +78,6 @@ pub(super) async fn show(
             }
         }
     }
-    let desk = DeskFrame::new(&shop, &session, Section::Books);
-    Ok(private_page(
-        StatusCode::OK,
-        &LabelsPage { frame: frame(&request, words.labels()), desk, notice, books: query.books, rows, print },
-    ))
+    let frame = desk.frame(Section::Books, words.labels());
+    Ok(private_page(StatusCode::OK, &LabelsPage { frame, notice, books: query.books, rows, print }))
 }

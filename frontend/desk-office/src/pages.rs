@@ -6,30 +6,20 @@ pub(crate) mod submission;
 
 use crate::books::archive::{format_ids, parse_ids};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{AdministratorForm, Seller};
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{AdministratorForm, Desk, Seller};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::{ItemId, Problem, ProblemKind};
 use own_pages::{Action, EditRefusal, MAX_BOOKS, MAX_PAGES, Page, PageError, PageField, PageForm, PageId};
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
-use text::Texts;
 use uuid::Uuid;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other, status_of, title_of};
-use web::visitor;
-
-type Response = Result<HttpResponse, PageRefusal>;
+use web::page::{private_page, see_other, status_of, title_of};
 
 #[derive(Template)]
 #[template(path = "pages/desk/pages.html")]
 struct ListPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     pages: Vec<&'a Page>,
     samples: Vec<&'a Page>,
@@ -58,34 +48,32 @@ pub(crate) struct ListForm {
     done: String,
 }
 
-pub(crate) async fn list(Seller(session): Seller, shop: Data<Shop>, request: HttpRequest) -> Response {
-    let query: ListForm = parse_pairs(request.query_string().as_bytes())?;
-    let words = visitor::texts(&request).desk_pages();
+pub(crate) async fn list(Seller(desk): Seller) -> PageResult {
+    let query: ListForm = desk.query()?;
+    let words = desk.texts.desk_pages();
     let notice = match parse_ids(&query.books).len() {
         0 => (query.done == "tags").then(|| Notice::done(words.pages_from_tags())),
         books => Some(Notice::done(words.choose_page().format(books as u64))),
     };
-    render(&shop, &request, &session, StatusCode::OK, notice, query).await
+    render(&desk, StatusCode::OK, notice, query).await
 }
 
-pub(crate) async fn change(
-    shop: Data<Shop>,
-    AdministratorForm(session, form): AdministratorForm<ListForm>,
-    request: HttpRequest,
-) -> Response {
+pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<ListForm>) -> PageResult {
     let result = if form.up.is_empty() {
         let seed = if form.key.is_empty() { Uuid::new_v4().to_string() } else { form.key.clone() };
         let id = PageId::from_seed(&seed);
-        create(&shop, &id, &form.title, parse_ids(&form.books)).await.map(|()| format!("/desk/pages/{id}?done=created"))
+        create(&desk.shop, &id, &form.title, parse_ids(&form.books))
+            .await
+            .map(|()| format!("/desk/pages/{id}?done=created"))
     } else {
         let id = parse_page_id(&form.up)?;
-        shop.pages.move_up(&id).await.map(|()| format!("/desk/pages#page-{id}"))
+        desk.shop.pages.move_up(&id).await.map(|()| format!("/desk/pages#page-{id}"))
     };
     match result {
         Ok(href) => Ok(see_other(&href)),
         Err(error) => {
-            let (status, text) = explain(&shop, visitor::texts(&request), error, &PageForm::default()).await?;
-            render(&shop, &request, &session, status, Some(Notice::refusal(text)), form).await
+            let (status, text) = explain(&desk, error, &PageForm::default()).await?;
+            render(&desk, status, Some(Notice::refusal(text)), form).await
         }
     }
 }
@@ -97,20 +85,12 @@ pub(crate) async fn create(shop: &Shop, id: &PageId, title: &str, books: Vec<Ite
     shop.pages.save(id, &form).await.map(drop)
 }
 
-async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    status: StatusCode,
-    notice: Option<Notice>,
-    form: ListForm,
-) -> Response {
-    let (site, words) = (shop.pages.latest().await?, visitor::texts(request).desk_pages());
+async fn render(desk: &Desk, status: StatusCode, notice: Option<Notice>, form: ListForm) -> PageResult {
+    let (site, words) = (desk.shop.pages.latest().await?, desk.texts.desk_pages());
     let (deleted, pages): (Vec<_>, Vec<_>) = site.all().partition(|page| page.is_deleted());
     let (samples, pages) = pages.into_iter().partition(|page| page.is_sample);
     let list = ListPage {
-        frame: frame(request, words.title()),
-        desk: DeskFrame::new(shop, session, Section::Pages),
+        frame: desk.frame(Section::Pages, words.title()),
         notice,
         pages,
         samples,
@@ -135,12 +115,8 @@ fn parse_page_id(text: &str) -> Result<PageId, Problem> {
 ///
 /// # Errors
 /// If there is no form to show again.
-pub(crate) async fn explain(
-    shop: &Shop,
-    texts: Texts,
-    error: PageError,
-    form: &PageForm,
-) -> Result<(StatusCode, String), Problem> {
+pub(crate) async fn explain(desk: &Desk, error: PageError, form: &PageForm) -> Result<(StatusCode, String), Problem> {
+    let texts = desk.texts;
     let words = texts.desk_pages();
     let refusal = match error {
         PageError::Store(problem) if problem.status == 404 => return Err(problem),
@@ -152,19 +128,22 @@ pub(crate) async fn explain(
         EditRefusal::Conflict => return Ok((StatusCode::CONFLICT, words.conflict().into())),
         EditRefusal::BookRemoved(item) => {
             let note = form.get(PageField::Note(item)).unwrap_or_default();
-            return Ok((StatusCode::CONFLICT, words.note_without_book(title_of(shop, texts, item).await, note.trim())));
+            return Ok((
+                StatusCode::CONFLICT,
+                words.note_without_book(title_of(&desk.shop, texts, item).await, note.trim()),
+            ));
         }
         EditRefusal::NoTitle => words.no_title().into(),
         EditRefusal::TooLong(field, length, most) => {
             let label = match field {
                 PageField::Text => words.text().into(),
-                PageField::Note(item) => format!("{}, {}", words.note(), title_of(shop, texts, item).await),
+                PageField::Note(item) => format!("{}, {}", words.note(), title_of(&desk.shop, texts, item).await),
                 _ => words.page_title().into(),
             };
             words.too_long(label, texts.number(length as u64), texts.number(most as u64))
         }
         EditRefusal::AddressTaken(other) => {
-            words.address_taken(shop.pages.current().page(&other).map_or("", |page| page.title(texts)))
+            words.address_taken(desk.shop.pages.current().page(&other).map_or("", |page| page.title(texts)))
         }
         EditRefusal::TooManyPages => words.too_many_pages(MAX_PAGES),
         EditRefusal::TooManyBooks => words.too_many_books(MAX_BOOKS),

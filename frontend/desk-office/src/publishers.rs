@@ -1,26 +1,21 @@
 //! `/desk/publishers`: the publishers of the shop's books, and the addresses that their pages name as the manufacturer's.
 
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::{ItemId, Problem};
-use serve::input::parse_pairs;
 use settings::checklist::Mark;
 use shop::Shop;
 use shop::books::publishers::{PublisherContact, name_key};
 use shop::people::customers::email;
-use shop::people::staff_sessions::OperatorSession;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use web::failure::PageRefusal;
 use web::field::{Control, Field};
 use web::form_error::Error;
 use web::form_fields::Fields;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 /// Maximum bytes of a field, so that all fit into one value of the cart tier.
 const MAX_BYTES: usize = 400;
@@ -30,8 +25,7 @@ const MAX_NAMED_BOOKS: usize = 20;
 #[derive(Template)]
 #[template(path = "pages/desk/publishers.html")]
 struct PublishersPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     errors: Vec<Error>,
     fields: Fields,
@@ -92,28 +86,19 @@ impl Census {
     }
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query: PublisherContact = parse_pairs(request.query_string().as_bytes())?;
-    let census = Census::take(&shop).await?;
+pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
+    let query: PublisherContact = desk.query()?;
+    let census = Census::take(&desk.shop).await?;
     let key = name_key(&query.publisher);
     // Without a choice, the form is for the next publisher that lacks an address.
     let chosen =
         census.publishers.iter().map(|(contact, _)| contact).find(|contact| {
             if key.is_empty() { contact.address.is_empty() } else { name_key(&contact.publisher) == key }
         });
-    Ok(render(&shop, &request, &session, chosen.cloned().unwrap_or(query), census, Vec::new()))
+    Ok(render(&desk, chosen.cloned().unwrap_or(query), census, Vec::new()))
 }
 
-pub(crate) async fn save(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, mut contact): AdministratorForm<PublisherContact>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn save(AdministratorForm(desk, mut contact): AdministratorForm<PublisherContact>) -> PageResult {
     let mut errors = Vec::new();
     for (name, text) in [
         ("publisher", &mut contact.publisher),
@@ -129,33 +114,26 @@ pub(crate) async fn save(
             .join(", ")
             .replace(char::is_control, " ");
         errors.extend(
-            (text.len() > MAX_BYTES).then(|| Error::in_field(name, texts.setup().too_long(text.len(), MAX_BYTES))),
+            (text.len() > MAX_BYTES).then(|| Error::in_field(name, desk.texts.setup().too_long(text.len(), MAX_BYTES))),
         );
     }
     let is_removal = contact.address.is_empty() && contact.email.is_empty();
-    let required = texts.desk_books().required();
+    let required = desk.texts.desk_books().required();
     let checks = [
         ("publisher", !name_key(&contact.publisher).is_empty(), required),
         ("address", is_removal || !contact.address.is_empty(), required),
-        ("email", is_removal || email::parse(&contact.email).is_some(), texts.accounts().invalid_email()),
+        ("email", is_removal || email::parse(&contact.email).is_some(), desk.texts.accounts().invalid_email()),
     ];
     errors.extend(checks.into_iter().filter(|(_, holds, _)| !holds).map(|(name, _, text)| Error::in_field(name, text)));
     if !errors.is_empty() {
-        return Ok(render(&shop, &request, &session, contact, Census::take(&shop).await?, errors));
+        return Ok(render(&desk, contact, Census::take(&desk.shop).await?, errors));
     }
-    shop.books.publishers.save(&contact).await?;
+    desk.shop.books.publishers.save(&contact).await?;
     Ok(see_other("/desk/publishers?saved"))
 }
 
-fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    contact: PublisherContact,
-    census: Census,
-    errors: Vec<Error>,
-) -> HttpResponse {
-    let texts = visitor::texts(request);
+fn render(desk: &Desk, contact: PublisherContact, census: Census, errors: Vec<Error>) -> HttpResponse {
+    let texts = desk.texts;
     let words = texts.duties();
     let field = |name, label, value, control| Field { value, control, class: "half", ..Field::new(name, label) };
     let fields = vec![
@@ -173,12 +151,11 @@ fn render(
     ];
     let status = if errors.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = PublishersPage {
-        frame: frame(request, words.publishers()),
-        desk: DeskFrame::new(shop, session, Section::Books),
-        notice: (request.query_string() == "saved").then(|| Notice::done(texts.desk().saved())),
+        frame: desk.frame(Section::Books, words.publishers()),
+        notice: (desk.request.query_string() == "saved").then(|| Notice::done(texts.desk().saved())),
         fields: Fields::new(texts, fields, &errors),
         errors,
-        can_tick: census.is_complete() && !shop.settings.current().checklist_marks().has(Mark::ManufacturersNamed),
+        can_tick: census.is_complete() && !desk.shop.settings.current().checklist_marks().has(Mark::ManufacturersNamed),
         census,
     };
     private_page(status, &page)

@@ -8,5 +8,6 @@ use serve::endpoint::Endpoint;
 
 /// Returns the routes. They need [`shop::Shop`] and [`operations::Operations`] as application data.
 pub fn endpoints() -> Vec<Endpoint> {
-    [books::endpoints(), settings::endpoints(), brand::endpoints()].into_iter().flatten().collect()
+    let areas = [books::endpoints(), settings::endpoints(), brand::endpoints()];
+    areas.into_iter().flatten().map(Endpoint::from).collect()
 }

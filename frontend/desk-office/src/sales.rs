@@ -7,12 +7,11 @@ use crate::book_price::format_price;
 use crate::books::archive::{format_ids, parse_ids};
 use crate::books::refusal;
 use crate::days_form::{day_fields, day_text, read_days};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use desk::price::{parse_percent, parse_price};
 use domain::money::smallest_coin;
 use domain::{ItemState, OperatorName, Problem};
@@ -20,19 +19,13 @@ use pricing::{Markdown, SaleDecision, SaleTerms};
 use rows::Row;
 use serde::Deserialize;
 use serve::clock;
-use serve::input::parse_pairs;
 use settings::ShopSettings;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use std::sync::Arc;
-use text::Texts;
 use undo::Undo;
-use web::failure::PageRefusal;
 use web::field::{Control, Field};
 use web::form_error::Error;
 use web::form_fields::Fields;
-use web::page::{Frame, private_page, see_other, status_of};
-use web::visitor;
+use web::page::{private_page, see_other, status_of};
 use wire::item::MAX_BOOKS;
 use wire::sale_price::SaleChange;
 
@@ -43,8 +36,7 @@ pub(crate) const FORM_BYTES: usize = 64 * 1024;
 #[derive(Template)]
 #[template(path = "pages/desk/sale.html")]
 struct SalePage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: String,
     form: &'a SaleForm,
     notice: Option<Notice>,
@@ -107,11 +99,8 @@ impl Plan {
     }
 }
 
-struct SaleVisit<'a> {
-    shop: &'a Shop,
-    request: &'a HttpRequest,
-    session: &'a OperatorSession,
-    texts: Texts,
+struct SaleEditor<'a> {
+    desk: &'a Desk,
     settings: Arc<ShopSettings>,
     form: SaleForm,
     books: Vec<ItemState>,
@@ -121,49 +110,36 @@ pub(crate) fn href(books: &str) -> String {
     format!("{PATH}?books={books}")
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let form = parse_pairs(request.query_string().as_bytes())?;
-    let mut visit = SaleVisit::load(&shop, &request, &session, form).await?;
-    if visit.books.is_empty() {
+pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
+    let form = desk.query()?;
+    let mut editor = SaleEditor::load(&desk, form).await?;
+    if editor.books.is_empty() {
         return Ok(see_other("/desk/books"));
     }
-    visit.prefill();
-    Ok(visit.render(StatusCode::OK, visit.result(), Vec::new(), None))
+    editor.prefill();
+    Ok(editor.render(StatusCode::OK, editor.result(), Vec::new(), None))
 }
 
-pub(crate) async fn change(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<SaleForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let visit = SaleVisit::load(&shop, &request, &session, form).await?;
-    Ok(visit.act().await.unwrap_or_else(|problem| {
-        visit.render(status_of(&problem), Some(Notice::refusal(refusal(visit.texts, &problem))), Vec::new(), None)
+pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<SaleForm>) -> PageResult {
+    let editor = SaleEditor::load(&desk, form).await?;
+    Ok(editor.act().await.unwrap_or_else(|problem| {
+        editor.render(status_of(&problem), Some(Notice::refusal(refusal(desk.texts, &problem))), Vec::new(), None)
     }))
 }
 
-impl<'a> SaleVisit<'a> {
-    async fn load(
-        shop: &'a Shop,
-        request: &'a HttpRequest,
-        session: &'a OperatorSession,
-        form: SaleForm,
-    ) -> Result<Self, Problem> {
+impl<'a> SaleEditor<'a> {
+    async fn load(desk: &'a Desk, form: SaleForm) -> Result<Self, Problem> {
         let items = parse_ids(&form.books);
         if items.len() > MAX_BOOKS {
             return Err(Problem::invalid("books", format!("A sale can be set for {MAX_BOOKS} books at a time.")));
         }
         // The cache may lack a change that was made at another frontend a moment ago.
-        futures::future::join_all(items.iter().map(|item| shop.books.browse.refill(*item))).await;
-        let books = shop.books.browse.known_books(items.into_iter().collect()).await?;
+        futures::future::join_all(items.iter().map(|item| desk.shop.books.browse.refill(*item))).await;
+        let books = desk.shop.books.browse.known_books(items.into_iter().collect()).await?;
         let mut books: Vec<ItemState> = books.values().map(|book| book.state().clone()).collect();
         books.sort_by_cached_key(|book| book.title.value.to_lowercase());
-        let settings = shop.settings.loaded().await?;
-        Ok(Self { shop, request, session, texts: visitor::texts(request), settings, form, books })
+        let settings = desk.shop.settings.loaded().await?;
+        Ok(Self { desk, settings, form, books })
     }
 
     /// Fills in what the sales of all books have in common: their days, and their percentage or price.
@@ -176,7 +152,7 @@ impl<'a> SaleVisit<'a> {
             self.form.first_day = day_text(days.first);
             self.form.last_day = day_text(days.last);
         }
-        let (cap, unit) = (self.settings.discount_cap(), smallest_coin(&self.shop.currency));
+        let (cap, unit) = (self.settings.discount_cap(), smallest_coin(&self.desk.shop.currency));
         let is_common = |percent: &u8| {
             let fits = |book: &ItemState| {
                 book.open_sale(now_ms).is_none_or(|sale| sale.price == cap.reduced_price(book, *percent, unit))
@@ -186,12 +162,12 @@ impl<'a> SaleVisit<'a> {
         if let Some(percent) = (1..=Markdown::MAX_PERCENT).find(is_common) {
             self.form.percent = percent.to_string();
         } else if sales.iter().all(|other| other.price == sale.price) {
-            self.form.price = format_price(self.texts, &self.shop.currency, sale.price);
+            self.form.price = format_price(self.desk.texts, &self.desk.shop.currency, sale.price);
         }
     }
 
     async fn act(&self) -> Result<HttpResponse, Problem> {
-        let who = self.session.who();
+        let who = self.desk.who();
         match self.form.what {
             Action::Preview | Action::Save => {
                 let terms = match self.read_terms() {
@@ -203,7 +179,8 @@ impl<'a> SaleVisit<'a> {
                     return self.apply("save", plan.changes, who).await;
                 }
                 let is_outdated = self.form.what == Action::Save && !plan.changes.is_empty();
-                let notice = is_outdated.then(|| Notice::refusal(self.texts.desk_discounts().changed_since_preview()));
+                let notice =
+                    is_outdated.then(|| Notice::refusal(self.desk.texts.desk_discounts().changed_since_preview()));
                 Ok(self.render(StatusCode::OK, notice, Vec::new(), Some(&plan)))
             }
             Action::End => {
@@ -212,9 +189,9 @@ impl<'a> SaleVisit<'a> {
                 self.apply("end", changes.collect(), who).await
             }
             Action::Undo => {
-                let invalid = |_| Problem::invalid("undo", self.texts.desk_books().unreadable_form());
+                let invalid = |_| Problem::invalid("undo", self.desk.texts.desk_books().unreadable_form());
                 let changes = self.form.undo.parse::<Undo>().map_err(invalid)?.changes(&self.books);
-                let count = self.shop.stock.inventory.set_sales(changes, who).await?.len();
+                let count = self.desk.shop.stock.inventory.set_sales(changes, who).await?.len();
                 Ok(see_other(&format!("{}&done=undo&count={count}", self.href())))
             }
         }
@@ -225,10 +202,11 @@ impl<'a> SaleVisit<'a> {
     }
 
     fn read_terms(&self) -> Result<SaleTerms, Vec<Error>> {
-        let (words, currency) = (self.texts.desk_discounts(), &self.shop.currency);
+        let texts = self.desk.texts;
+        let (words, currency) = (texts.desk_discounts(), &self.desk.shop.currency);
         let SaleForm { percent, price, first_day, last_day, .. } = &self.form;
         let markdown = match (percent.trim(), price.trim()) {
-            ("", price) if !price.is_empty() => match parse_price(self.texts, currency, price) {
+            ("", price) if !price.is_empty() => match parse_price(texts, currency, price) {
                 Ok(price) if price.is_zero() => Err(Error::in_field("price", words.invalid_amount())),
                 Ok(price) => Ok(Markdown::Price(price)),
                 Err(message) => Err(Error::in_field("price", message)),
@@ -238,7 +216,7 @@ impl<'a> SaleVisit<'a> {
                 .ok_or_else(|| Error::in_field("percent", words.invalid_percent(Markdown::MAX_PERCENT))),
             _ => Err(Error::in_field("price", words.percent_or_price())),
         };
-        match (markdown, read_days(self.texts, [first_day, last_day], self.settings.today())) {
+        match (markdown, read_days(texts, [first_day, last_day], self.settings.today())) {
             (Ok(markdown), Ok(days)) => {
                 Ok(SaleTerms { markdown, days, rules: self.settings.sale_rules(), unit: smallest_coin(currency) })
             }
@@ -252,7 +230,7 @@ impl<'a> SaleVisit<'a> {
         for book in &mut books {
             book.unfixed_price.value |= is_unfixed(book);
         }
-        let decisions = self.shop.stock.inventory.plan_sale(&books, &terms).await?;
+        let decisions = self.desk.shop.stock.inventory.plan_sale(&books, &terms).await?;
         let change = |(book, decision): (&ItemState, &SaleDecision)| {
             Some(SaleChange {
                 item: book.id,
@@ -265,13 +243,13 @@ impl<'a> SaleVisit<'a> {
     }
 
     async fn apply(&self, done: &str, changes: Vec<SaleChange>, by: &OperatorName) -> Result<HttpResponse, Problem> {
-        let books = self.shop.stock.inventory.set_sales(changes, by).await?;
+        let books = self.desk.shop.stock.inventory.set_sales(changes, by).await?;
         let undo = Undo::new(&self.books, &books).map(|undo| format!("&undo={undo}")).unwrap_or_default();
         Ok(see_other(&format!("{}&done={done}&count={}{undo}", self.href(), books.len())))
     }
 
     fn result(&self) -> Option<Notice> {
-        let (words, count) = (self.texts.desk_discounts(), self.form.count);
+        let (words, count) = (self.desk.texts.desk_discounts(), self.form.count);
         Some(match self.form.done? {
             Action::Preview => return None,
             Action::Save => Notice::done(words.sale_saved().format(count)),
@@ -282,7 +260,8 @@ impl<'a> SaleVisit<'a> {
     }
 
     fn fields(&self, errors: &[Error], has_focus: bool) -> Fields {
-        let (words, form) = (self.texts.desk_discounts(), &self.form);
+        let texts = self.desk.texts;
+        let (words, form) = (texts.desk_discounts(), &self.form);
         let field = |name, label, value: &str, keyboard| Field {
             value: value.into(),
             max: 12,
@@ -295,8 +274,8 @@ impl<'a> SaleVisit<'a> {
                 ..field("price", words.sale_price(), &form.price, "decimal")
             },
         ];
-        fields.extend(day_fields(self.texts, [&form.first_day, &form.last_day]));
-        Fields::new(self.texts, fields, errors)
+        fields.extend(day_fields(texts, [&form.first_day, &form.last_day]));
+        Fields::new(texts, fields, errors)
     }
 
     fn render(
@@ -306,18 +285,17 @@ impl<'a> SaleVisit<'a> {
         errors: Vec<Error>,
         plan: Option<&Plan>,
     ) -> HttpResponse {
-        let (texts, words) = (self.texts, self.texts.desk_discounts());
+        let (texts, words) = (self.desk.texts, self.desk.texts.desk_discounts());
         let preview = plan.map(|plan| match plan.changes.len() {
             0 => Preview { summary: words.nothing_to_reduce().into(), digest: String::new() },
             books => {
                 Preview { summary: words.previewed(books as u64, texts.days(plan.terms.days)), digest: plan.digest() }
             }
         });
-        let row = |(place, book)| Row::new(self.shop, texts, book, plan.map(|plan| plan.decisions[place]));
+        let row = |(place, book)| Row::new(self.desk, book, plan.map(|plan| plan.decisions[place]));
         let title = words.sale_title().format(self.books.len() as u64);
         let page = SalePage {
-            frame: frame(self.request, &title),
-            desk: DeskFrame::new(self.shop, self.session, Section::Books),
+            frame: self.desk.frame(Section::Books, &title),
             title,
             form: &self.form,
             fields: self.fields(&errors, notice.is_none() && errors.is_empty() && plan.is_none()),

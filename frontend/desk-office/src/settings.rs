@@ -23,23 +23,18 @@ pub(crate) mod zip_table;
 pub(crate) use section::tabs;
 
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::Notice;
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{Notice, PageResult};
 use domain::Problem;
 use page::{Entries, SettingsPage};
 use settings::stripe_key::can_mean;
 use settings::{Draft, SaveError, Setting, SettingError, SettingsForm, SettingsSection};
 use shop::Shop;
 use shop::admin::currency_lock::CurrencyLock;
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeMap;
 use submission::{Action, Submission};
 use text::Texts;
-use web::failure::PageRefusal;
 use web::page::{see_other, status_of};
-use web::visitor;
 
 /// Maximum size of the form, in bytes: all texts at their limits, with every byte encoded as three.
 pub(super) const FORM_BYTES: usize = 1280 * 1024;
@@ -49,49 +44,40 @@ const WITHOUT_PASSWORD: &str = "without-password";
 /// The word in the query after the country has filled in other settings.
 const WITH_PROPOSALS: &str = "with-proposals";
 
-pub(super) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(Administrator(desk): Administrator) -> PageResult {
     // Another frontend may have changed the settings a moment ago.
-    shop.settings.refresh().await;
-    shop.settings.loaded().await.map_err(Problem::from)?;
-    let texts = visitor::texts(&request);
-    let words: Vec<&str> = request.query_string().split(['=', '&']).collect();
+    desk.shop.settings.refresh().await;
+    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let words: Vec<&str> = desk.request.query_string().split(['=', '&']).collect();
     let section = SettingsSection::ALL.into_iter().find(|section| words.contains(&section.name()));
     let remarks = [
-        (WITHOUT_PASSWORD, texts.desk_settings().password_forgotten()),
-        (WITH_PROPOSALS, texts.desk_settings().proposals_saved()),
+        (WITHOUT_PASSWORD, desk.texts.desk_settings().password_forgotten()),
+        (WITH_PROPOSALS, desk.texts.desk_settings().proposals_saved()),
     ];
     let remarks = remarks.into_iter().filter(|(word, _)| words.contains(word)).map(|(_, remark)| remark);
-    let sentences: Vec<&str> = std::iter::once(texts.desk().saved()).chain(remarks).collect();
+    let sentences: Vec<&str> = std::iter::once(desk.texts.desk().saved()).chain(remarks).collect();
     let notice = words.contains(&"saved").then(|| Notice::done(sentences.join(" ")));
-    let page = SettingsPage::new(&shop, &request, &session, &Entries::from_store(&shop)).await;
+    let page = SettingsPage::new(&desk, &Entries::from_store(&desk.shop)).await;
     Ok(page.with_notice(section, notice).show(StatusCode::OK))
 }
 
 /// Saves the settings that the administrator has changed, all or none. Those that the form omits stay.
-pub(super) async fn change(
-    shop: Data<Shop>,
-    AdministratorForm(session, fields): AdministratorForm<BTreeMap<String, String>>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(super) async fn change(AdministratorForm(desk, fields): AdministratorForm<BTreeMap<String, String>>) -> PageResult {
+    let shop = &desk.shop;
     let settings = shop.settings.loaded().await.map_err(Problem::from)?;
-    let submission = Submission::read(fields, &shop, &settings, texts)?;
+    let submission = Submission::read(&desk, fields, &settings)?;
     if submission.action == Action::TestKey {
-        let (notice, errors) = stripe_key::check(&shop, &submission.form, texts).await;
-        let Unsaved { status, draft, errors, .. } = Unsaved::unchecked(&shop, &submission.form, StatusCode::OK, errors);
-        let entries = Entries { draft: *draft, submission, errors, ..Entries::from_store(&shop) };
-        let page = SettingsPage::new(&shop, &request, &session, &entries).await;
+        let (notice, errors) = stripe_key::check(&desk, &submission.form).await;
+        let Unsaved { status, draft, errors, .. } = Unsaved::unchecked(shop, &submission.form, StatusCode::OK, errors);
+        let entries = Entries { draft: *draft, submission, errors, ..Entries::from_store(shop) };
+        let page = SettingsPage::new(&desk, &entries).await;
         return Ok(page.with_notice(Some(SettingsSection::Payment), Some(notice)).show(status));
     }
-    let draft = match save_submission(&shop, &session, &submission, texts).await {
+    let draft = match save_submission(&desk, &submission).await {
         Ok(draft) => draft,
         Err(Unsaved { status, draft, errors, notice }) => {
-            let entries = Entries { draft: *draft, submission, errors, ..Entries::from_store(&shop) };
-            let page = SettingsPage::new(&shop, &request, &session, &entries).await;
+            let entries = Entries { draft: *draft, submission, errors, ..Entries::from_store(shop) };
+            let page = SettingsPage::new(&desk, &entries).await;
             return Ok(page.with_notice(None, notice).show(status));
         }
     };
@@ -100,8 +86,8 @@ pub(super) async fn change(
     if submission.action != Action::TestMail {
         return Ok(see_other(&address_after(&submission, &draft)));
     }
-    let notice = mail_the_shop(&shop, &draft, texts).await;
-    let page = SettingsPage::new(&shop, &request, &session, &Entries::from_store(&shop)).await;
+    let notice = mail_the_shop(&desk, &draft).await;
+    let page = SettingsPage::new(&desk, &Entries::from_store(shop)).await;
     Ok(page.with_notice(Some(SettingsSection::Mail), Some(notice)).show(StatusCode::OK))
 }
 
@@ -130,12 +116,12 @@ impl Unsaved {
 }
 
 /// Saves a form, and records its changes.
-async fn save(shop: &Shop, session: &OperatorSession, form: &SettingsForm, texts: Texts) -> Result<Draft, Unsaved> {
-    let currency = form.texts.get(&Setting::Currency).map_or(&**shop.currency, String::as_str);
-    match shop.settings.save(form, currency, texts).await {
+async fn save(desk: &Desk, form: &SettingsForm) -> Result<Draft, Unsaved> {
+    let currency = form.texts.get(&Setting::Currency).map_or(&**desk.shop.currency, String::as_str);
+    match desk.shop.settings.save(form, currency, desk.texts).await {
         Ok(draft) => {
-            tracing::info!(operator = session.name(), who = %session.who(), "the settings of the shop were changed");
-            shop.changes.record_settings(session.who(), &draft).await;
+            tracing::info!(operator = desk.session.name(), who = %desk.who(), "the settings of the shop were changed");
+            desk.shop.changes.record_settings(desk.who(), &draft).await;
             Ok(draft)
         }
         Err(SaveError::Refused(draft, errors)) => {
@@ -145,7 +131,7 @@ async fn save(shop: &Shop, session: &OperatorSession, form: &SettingsForm, texts
         }
         Err(SaveError::Store(error)) => {
             let problem = Problem::from(error);
-            Err(Unsaved::from_problem(shop, form, &problem, store_failure(&problem, texts)))
+            Err(Unsaved::from_problem(&desk.shop, form, &problem, store_failure(&problem, desk.texts)))
         }
     }
 }
@@ -161,12 +147,9 @@ fn store_failure(problem: &Problem, texts: Texts) -> &str {
 }
 
 /// Saves the form of `/desk/settings`, unless it only adds or removes a row.
-async fn save_submission(
-    shop: &Shop,
-    session: &OperatorSession,
-    submission: &Submission,
-    texts: Texts,
-) -> Result<Draft, Unsaved> {
+async fn save_submission(desk: &Desk, submission: &Submission) -> Result<Draft, Unsaved> {
+    let shop = &desk.shop;
+    let texts = desk.texts;
     let form = &submission.form;
     let refused = |errors| Unsaved::unchecked(shop, form, StatusCode::UNPROCESSABLE_ENTITY, errors);
     if matches!(submission.action, Action::AddRow(_) | Action::RemoveRow(..)) {
@@ -176,17 +159,17 @@ async fn save_submission(
         return Err(refused(submission.errors.clone()));
     }
     let failed = |problem: Problem, text| Unsaved::from_problem(shop, form, &problem, text);
-    let obstacle = stripe_key::obstacle(shop, form, texts).await;
+    let obstacle = stripe_key::obstacle(desk, form).await;
     if let Some(error) = obstacle.map_err(|problem| failed(problem, texts.desk_stripe().payments_unknown()))? {
         return Err(refused(vec![error]));
     }
-    let Some(currency) = form.texts.get(&Setting::Currency) else { return save(shop, session, form, texts).await };
+    let Some(currency) = form.texts.get(&Setting::Currency) else { return save(desk, form).await };
     // The code of the same currency changes nothing that an order says.
     let lock = if can_mean(&shop.currency, currency) { Ok(None) } else { CurrencyLock::find(shop).await };
     if let Some(lock) = lock.map_err(|problem| failed(problem, texts.desk_settings().store_unavailable()))? {
         return Err(refused(vec![SettingError { setting: Setting::Currency, message: lock.text(texts).into() }]));
     }
-    let draft = save(shop, session, form, texts).await?;
+    let draft = save(desk, form).await?;
     let chosen = shop.currency.choose(currency).await;
     chosen.map_err(|problem| failed(problem, texts.desk_settings().currency_unconfirmed()))?;
     Ok(draft)
@@ -203,14 +186,14 @@ fn address_after(submission: &Submission, draft: &Draft) -> String {
     format!("/desk/settings?saved{query}{anchor}")
 }
 
-async fn mail_the_shop(shop: &Shop, draft: &Draft, texts: Texts) -> Notice {
-    let settings = shop.settings.current();
-    let mut notice = match test_mail::send_test_mail(shop, texts, settings.text(Setting::Email)).await {
-        Ok(()) => Notice::done(texts.desk_settings().test_sent()),
-        Err(reason) => Notice::refusal(format!("{} {reason}", texts.desk().saved())),
+async fn mail_the_shop(desk: &Desk, draft: &Draft) -> Notice {
+    let settings = desk.shop.settings.current();
+    let mut notice = match test_mail::send_test_mail(desk, settings.text(Setting::Email)).await {
+        Ok(()) => Notice::done(desk.texts.desk_settings().test_sent()),
+        Err(reason) => Notice::refusal(format!("{} {reason}", desk.texts.desk().saved())),
     };
     if draft.forgets_password {
-        notice.text = format!("{} {}", notice.text, texts.desk_settings().password_forgotten());
+        notice.text = format!("{} {}", notice.text, desk.texts.desk_settings().password_forgotten());
     }
     notice
 }

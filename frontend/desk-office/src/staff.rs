@@ -3,13 +3,12 @@
 mod leftovers;
 pub(crate) mod tokens;
 
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
+use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::failure_text;
-use desk::page::{DeskFrame, Section, frame};
+use desk::page::{DeskFrame, PageResult, Section};
 use desk::sign_in::{FormError, enter, parse_name, parse_password};
 use domain::{OperatorName, Problem};
 use leftovers::Leftovers;
@@ -17,22 +16,18 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::Query;
-use shop::Shop;
 use shop::people::accounts::staff::{self, Role, StaffAccount, StaffError};
 use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
 use uuid::Uuid;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other, status_of};
-use web::visitor;
+use web::page::{private_page, see_other, status_of};
 
 const SAVED: &str = "/desk/staff?saved";
 
 #[derive(Template)]
 #[template(path = "pages/desk/staff.html")]
 struct StaffPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     accounts: Vec<StaffAccount>,
     former_administrators: Vec<OperatorName>,
     session: &'a OperatorSession,
@@ -46,14 +41,13 @@ struct StaffPage<'a> {
 }
 
 impl<'a> StaffPage<'a> {
-    fn new(shop: &Shop, request: &HttpRequest, session: &'a OperatorSession, form: &'a StaffForm) -> Self {
+    fn new(desk: &'a Desk, form: &'a StaffForm) -> Self {
         Self {
-            frame: frame(request, visitor::texts(request).desk().staff()),
-            desk: DeskFrame::new(shop, session, Section::Settings),
-            accounts: staff::all(shop),
-            former_administrators: staff::former_administrators(shop),
-            session,
-            chosen: form.name.parse().ok().filter(|_| !form.new).and_then(|name| staff::find(shop, &name)),
+            frame: desk.frame(Section::Settings, desk.texts.desk().staff()),
+            accounts: staff::all(&desk.shop),
+            former_administrators: staff::former_administrators(&desk.shop),
+            session: &desk.session,
+            chosen: form.name.parse().ok().filter(|_| !form.new).and_then(|name| staff::find(&desk.shop, &name)),
             form,
             done: None,
             leftovers: None,
@@ -119,36 +113,27 @@ impl From<FormError> for SaveError {
     }
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    Query(query): Query<StaffQuery>,
-    request: HttpRequest,
-) -> HttpResponse {
-    shop.settings.refresh().await;
-    let texts = visitor::texts(&request).desk_access();
+pub(crate) async fn show(Administrator(desk): Administrator, Query(query): Query<StaffQuery>) -> HttpResponse {
+    desk.shop.settings.refresh().await;
+    let texts = desk.texts.desk_access();
     let done = query.saved.map(|what| if what == "removal" { texts.account_removed() } else { texts.account_saved() });
     let form = StaffForm { name: query.name, ..StaffForm::default() };
-    let mut page = StaffPage { done, ..StaffPage::new(&shop, &request, &session, &form) };
+    let mut page = StaffPage { done, ..StaffPage::new(&desk, &form) };
     let removable = page.chosen.as_ref().filter(|account| account.role == Role::Administrator && !page.is_own(account));
     if let Some(name) = query.former.or_else(|| removable.map(|account| account.name.clone())) {
-        page.leftovers = Some(Leftovers::load(&shop, name).await);
+        page.leftovers = Some(Leftovers::load(&desk.shop, name).await);
     }
     private_page(StatusCode::OK, &page)
 }
 
-pub(crate) async fn change(
-    shop: Data<Shop>,
-    AdministratorForm(session, form): AdministratorForm<StaffForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let (account, former_role) = match apply(&shop, visitor::texts(&request), &form, session.who()).await {
+pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<StaffForm>) -> PageResult {
+    let (account, former_role) = match apply(&desk, &form).await {
         Ok(change) => change,
         Err(SaveError(status, error)) => {
-            return Ok(private_page(status, &StaffPage { error, ..StaffPage::new(&shop, &request, &session, &form) }));
+            return Ok(private_page(status, &StaffPage { error, ..StaffPage::new(&desk, &form) }));
         }
     };
-    tracing::info!(operator = session.name(), who = %session.who(), account = form.name, removed = form.remove, "a staff account was changed");
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), account = form.name, removed = form.remove, "a staff account was changed");
     let is_demoted =
         former_role == Some(Role::Administrator) && account.as_ref().map(|account| account.role) != former_role;
     let former = if is_demoted {
@@ -157,50 +142,40 @@ pub(crate) async fn change(
         String::new()
     };
     let Some(account) = account else { return Ok(see_other(&format!("{SAVED}=removal{former}"))) };
-    let is_own =
-        session.staff.is_some() && staff::find(&shop, session.who()).is_some_and(|own| own.version == account.version);
+    let is_own = desk.session.staff.is_some()
+        && staff::find(&desk.shop, desk.who()).is_some_and(|own| own.version == account.version);
     if is_own {
         // The change has ended all sessions of the account, and this one goes on as a new one.
         let session = OperatorSession::from_account(account, Uuid::new_v4(), clock::now_ms());
-        return Ok(enter(&shop, &request, &session, SAVED));
+        return Ok(enter(&desk.shop, &desk.request, &session, SAVED));
     }
     Ok(see_other(&format!("{SAVED}{former}")))
 }
 
 /// Returns the saved account, or `None` after a removal, and the role that it had.
-async fn apply(
-    shop: &Shop,
-    texts: Texts,
-    form: &StaffForm,
-    by: &OperatorName,
-) -> Result<(Option<StaffAccount>, Option<Role>), SaveError> {
-    let name = parse_name(texts, &form.name, OperatorName::MAX)?;
-    let account = if form.remove { None } else { Some(read_account(shop, texts, form, name.clone()).await?) };
-    match staff::set(shop, &name, account.as_ref(), by).await {
+async fn apply(desk: &Desk, form: &StaffForm) -> Result<(Option<StaffAccount>, Option<Role>), SaveError> {
+    let name = parse_name(desk.texts, &form.name, OperatorName::MAX)?;
+    let account = if form.remove { None } else { Some(read_account(desk, form, name.clone()).await?) };
+    match staff::set(&desk.shop, &name, account.as_ref(), desk.who()).await {
         Ok(former_role) => Ok((account, former_role)),
         Err(StaffError::LastAdministrator) => {
-            Err(SaveError(StatusCode::CONFLICT, FormError::new("", texts.desk_access().last_administrator(&name))))
+            Err(SaveError(StatusCode::CONFLICT, FormError::new("", desk.texts.desk_access().last_administrator(&name))))
         }
-        Err(StaffError::Store(problem)) => Err(SaveError::from_problem(texts, &problem)),
+        Err(StaffError::Store(problem)) => Err(SaveError::from_problem(desk.texts, &problem)),
     }
 }
 
-async fn read_account(
-    shop: &Shop,
-    texts: Texts,
-    form: &StaffForm,
-    name: OperatorName,
-) -> Result<StaffAccount, SaveError> {
-    shop.settings.refresh().await;
+async fn read_account(desk: &Desk, form: &StaffForm, name: OperatorName) -> Result<StaffAccount, SaveError> {
+    desk.shop.settings.refresh().await;
     let role = form.role.unwrap_or(Role::Seller);
-    match staff::find(shop, &name) {
-        Some(account) if form.new => Err(SaveError::name_taken(texts, &account.name)),
+    match staff::find(&desk.shop, &name) {
+        Some(account) if form.new => Err(SaveError::name_taken(desk.texts, &account.name)),
         Some(account) if form.password.is_empty() => Ok(account.with_role(role)),
         _ => {
-            let password = parse_password(shop, texts, &name, &form.password)?;
-            StaffAccount::new(shop, name, role, password)
+            let password = parse_password(&desk.shop, desk.texts, &name, &form.password)?;
+            StaffAccount::new(&desk.shop, name, role, password)
                 .await
-                .map_err(|error| SaveError::from_problem(texts, &error.into()))
+                .map_err(|error| SaveError::from_problem(desk.texts, &error.into()))
         }
     }
 }

@@ -1,28 +1,21 @@
 //! `/desk/alarms`: what is wrong and what to do, where alarms go, and the buttons for a test alarm and the date.
 
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm, NoFields};
-use desk::page::{DeskFrame, Notice, Section, frame};
-use operations::Operations;
+use desk::access::{Administrator, AdministratorForm, Desk, NoFields};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use operations::alarms::{Description, Overview, PAGE, Receiver, Receivers};
 use serde::Deserialize;
 use serve::clock::ClockJump;
 use settings::Setting;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 #[derive(Template)]
 #[template(path = "pages/desk/alarms.html")]
 struct AlarmsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     /// Each fault with the time at which it began.
     faults: Vec<(Description, String)>,
     sales: String,
@@ -60,17 +53,11 @@ impl AlarmsPage {
         heartbeat.failure.is_some()
     }
 
-    fn new(
-        shop: &Shop,
-        operations: &Operations,
-        request: &HttpRequest,
-        session: &OperatorSession,
-        receivers: Receivers,
-    ) -> Self {
-        let texts = visitor::texts(request);
+    fn new(desk: &Desk, receivers: Receivers) -> Self {
+        let texts = desk.texts;
         let words = texts.alarms();
-        let settings = shop.settings.current();
-        let Overview { faults, sales } = operations.alarms.overview(texts);
+        let settings = desk.shop.settings.current();
+        let Overview { faults, sales } = desk.operations().alarms.overview(texts);
         let with_time = |fault: Description| {
             let since = texts.moment(fault.since_ms, settings.zone()).shown;
             (fault, since)
@@ -78,11 +65,10 @@ impl AlarmsPage {
         let Receivers { mail, url, heartbeat } = receivers;
         let mailbox = words.mail_on(settings.text(Setting::Email));
         Self {
-            frame: frame(request, words.heading()),
-            desk: DeskFrame::new(shop, session, Section::System),
+            frame: desk.frame(Section::System, words.heading()),
             faults: faults.into_iter().map(with_time).collect(),
             sales,
-            after: texts.duration(operations.alarms.after().as_secs()).replace(' ', "\u{a0}"),
+            after: texts.duration(desk.operations().alarms.after().as_secs()).replace(' ', "\u{a0}"),
             receivers: [
                 ReceiverRow::new(texts, words.by_mail(), mail, &mailbox, words.mail_off()),
                 ReceiverRow::new(texts, words.by_url(), url, words.url_on(), words.url_off()),
@@ -110,26 +96,15 @@ fn test_notices(texts: Texts, mailbox: &str, results: &Receivers) -> Vec<Notice>
     if notices.is_empty() { vec![Notice { text: words.test_nowhere().into(), refused: true }] } else { notices }
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    operations: Data<Operations>,
-    request: HttpRequest,
-) -> HttpResponse {
-    let receivers = operations.alarms.receivers(visitor::texts(&request));
-    private_page(StatusCode::OK, &AlarmsPage::new(&shop, &operations, &request, &session, receivers))
+pub(crate) async fn show(Administrator(desk): Administrator) -> HttpResponse {
+    let receivers = desk.operations().alarms.receivers(desk.texts);
+    private_page(StatusCode::OK, &AlarmsPage::new(&desk, receivers))
 }
 
-pub(crate) async fn send_test(
-    shop: Data<Shop>,
-    operations: Data<Operations>,
-    request: HttpRequest,
-    AdministratorForm(session, _): AdministratorForm<NoFields>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let results = Box::pin(operations.alarms.send_test(texts, &session.who().to_string())).await;
-    let notices = test_notices(texts, shop.settings.current().text(Setting::Email), &results);
-    let page = AlarmsPage { notices, ..AlarmsPage::new(&shop, &operations, &request, &session, results) };
+pub(crate) async fn send_test(AdministratorForm(desk, _): AdministratorForm<NoFields>) -> PageResult {
+    let results = Box::pin(desk.operations().alarms.send_test(desk.texts, &desk.who().to_string())).await;
+    let notices = test_notices(desk.texts, desk.shop.settings.current().text(Setting::Email), &results);
+    let page = AlarmsPage { notices, ..AlarmsPage::new(&desk, results) };
     Ok(private_page(StatusCode::OK, &page))
 }
 
@@ -142,10 +117,8 @@ pub(crate) struct ClockForm {
 }
 
 pub(crate) async fn confirm_clock(
-    operations: Data<Operations>,
-
-    AdministratorForm(session, ClockForm { from_ms, to_ms }): AdministratorForm<ClockForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    operations.alarms.confirm_clock(ClockJump { to_ms, from_ms }, session.who()).await?;
+    AdministratorForm(desk, ClockForm { from_ms, to_ms }): AdministratorForm<ClockForm>,
+) -> PageResult {
+    desk.operations().alarms.confirm_clock(ClockJump { to_ms, from_ms }, desk.who()).await?;
     Ok(see_other(PAGE))
 }

@@ -12,25 +12,21 @@ use crate::replicas::tier_name;
 use crate::rights::Rights;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::ReplicaName;
-use desk::access::{AdministratorEvents, Seller, role};
-use desk::page::{DeskFrame, Section, frame};
+use desk::access::{AdministratorEvents, Desk, Seller};
+use desk::page::{DeskFrame, PageResult, Section};
 use domain::{ItemId, Problem};
 use drawing::{Curve, Map};
 use operations::Operations;
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use serve::{Fleet, Seen, State, clock};
-use shop::people::accounts::staff::Role;
 use shop::system::health::{Replica, replicas, stranded};
 use spread::Spread;
 use std::collections::BTreeMap;
 use text::Texts;
 use web::events::{LiveUpdate, event, going_on, no_place};
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other, title_of};
+use web::page::{private_page, see_other, title_of};
 use web::visitor;
 use wire::readiness::JournalDetail;
 use wire::retirement::StrandedAlarm;
@@ -38,8 +34,7 @@ use wire::retirement::StrandedAlarm;
 #[derive(Template)]
 #[template(path = "pages/desk/picture.html")]
 struct PicturePage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     /// The id of the book whose copies are drawn; empty if none is chosen.
     book: String,
     /// The address of the events that update the drawing.
@@ -104,9 +99,9 @@ struct PictureQuery {
 }
 
 impl PictureQuery {
-    fn read(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
-        let Self { book } = parse_pairs(request.query_string().as_bytes())?;
-        let invalid = |_| Problem::invalid("book", visitor::texts(request).desk_system().invalid_book());
+    fn read(desk: &Desk) -> Result<Option<ItemId>, Problem> {
+        let Self { book } = desk.query()?;
+        let invalid = |_| Problem::invalid("book", desk.texts.desk_system().invalid_book());
         Some(book.trim()).filter(|book| !book.is_empty()).map(|book| book.parse().map_err(invalid)).transpose()
     }
 }
@@ -172,48 +167,36 @@ fn lags(replicas: &[Seen]) -> BTreeMap<String, u64> {
     behind
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    system: Data<System>,
-    operations: Data<Operations>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn show(Seller(desk): Seller, system: Data<System>) -> PageResult {
     // `/desk` is the address that all staff type.
-    if role(&system.shop, &session) != Some(Role::Administrator) {
+    if !desk.is_administrator() {
         return Ok(see_other("/desk/today"));
     }
-    let book = PictureQuery::read(&request)?;
-    let texts = visitor::texts(&request);
+    let book = PictureQuery::read(&desk)?;
     let query = book.map_or_else(String::new, |book| format!("?book={book}"));
     Ok(private_page(
         StatusCode::OK,
         &PicturePage {
-            frame: frame(&request, texts.desk().system()),
-            desk: DeskFrame::new(&system.shop, &session, Section::System),
+            frame: desk.frame(Section::System, desk.texts.desk().system()),
             book: book.map_or_else(String::new, |book| book.to_string()),
             events: format!("/desk/events{query}"),
-            picture: Picture::load(&system, &operations, texts, book).await,
+            picture: Picture::load(&system, desk.operations(), desk.texts, book).await,
         },
     ))
 }
 
 /// Streams the drawing until the operator's session ends.
-pub(crate) async fn events(
-    AdministratorEvents(session): AdministratorEvents,
-    system: Data<System>,
-    operations: Data<Operations>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let book = PictureQuery::read(&request)?;
-    let texts = visitor::texts(&request);
-    let Some(place) = system.shop.people.staff.watchers.place(visitor::address(&request)) else {
+pub(crate) async fn events(AdministratorEvents(desk): AdministratorEvents, system: Data<System>) -> PageResult {
+    let texts = desk.texts;
+    let book = PictureQuery::read(&desk)?;
+    let Some(place) = desk.shop.people.staff.watchers.place(visitor::address(&desk.request)) else {
         return Ok(no_place());
     };
     Ok(going_on(place, async move || {
-        if role(&system.shop, &session).is_none() {
+        if !desk.is_signed_in() {
             return LiveUpdate::Over;
         }
-        Picture::load(&system, &operations, texts, book)
+        Picture::load(&system, desk.operations(), texts, book)
             .await
             .render()
             .map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event("picture", &html)))

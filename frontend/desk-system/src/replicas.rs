@@ -8,21 +8,18 @@ use crate::System;
 use crate::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
-use desk::access::{Administrator, AdministratorEvents, role};
-use desk::page::{DeskFrame, Section, frame};
+use desk::access::{Administrator, AdministratorEvents, Desk};
+use desk::page::{DeskFrame, PageResult, Section};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use serve::Fleet;
-use serve::input::parse_pairs;
 use shop::system::census::ReplicaStatus;
 use shop::system::health::{MachineText, Replica, describe_machines, for_operators};
 use text::{Link, Texts};
 use web::events::{LiveUpdate, event, going_on, no_place};
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
+use web::page::private_page;
 use web::visitor;
 use wire::cart::Layouts;
 use wire::retirement::Stranded;
@@ -33,8 +30,7 @@ const TIERS: [Tier; 3] = [Tier::Catalog, Tier::Order, Tier::Cart];
 #[derive(Template)]
 #[template(path = "pages/desk/replicas.html")]
 struct ReplicasPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     tiers: Vec<TierSeen>,
     machines: Vec<MachineText>,
     /// The error in `env.cfg`, if any.
@@ -52,8 +48,7 @@ struct TierSeen {
 #[derive(Template)]
 #[template(path = "pages/desk/replica.html")]
 struct ReplicaPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     name: ReplicaName,
     live: Live,
     /// The error in `env.cfg`, if any.
@@ -105,10 +100,9 @@ async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
 }
 
 /// Parses the name of a replica in an address.
-fn named(request: &HttpRequest, text: &str) -> Result<ReplicaName, Problem> {
-    let texts = visitor::texts(request);
+fn named(desk: &Desk, text: &str) -> Result<ReplicaName, Problem> {
     let name = text.parse::<ReplicaName>().ok().filter(|name| TIERS.contains(&name.tier()));
-    let none = texts.desk_system().replica_names();
+    let none = desk.texts.desk_system().replica_names();
     name.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchReplica, none))
 }
 
@@ -124,12 +118,8 @@ fn describe(texts: Texts, status: &ReplicaStatus, tier: &[ReplicaStatus]) -> Rep
     replica
 }
 
-pub(crate) async fn list(
-    Administrator(session): Administrator,
-    system: Data<System>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn list(Administrator(desk): Administrator, system: Data<System>) -> PageResult {
+    let texts = desk.texts;
     let mut tiers = Vec::new();
     for tier in TIERS {
         let statuses = load_statuses(&system, tier).await;
@@ -142,8 +132,7 @@ pub(crate) async fn list(
     let written = system.shop.system.census.written().await;
     let members = written.as_deref().unwrap_or_default();
     let page = ReplicasPage {
-        frame: frame(&request, texts.desk().replicas()),
-        desk: DeskFrame::new(&system.shop, &session, Section::System),
+        frame: desk.frame(Section::System, texts.desk().replicas()),
         tiers,
         machines: describe_machines(texts, members, |_, ip| ip.to_string()),
         wrong: written.err(),
@@ -170,15 +159,10 @@ impl Live {
     }
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    system: Data<System>,
-    name: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query: ReplicasQuery = parse_pairs(request.query_string().as_bytes())?;
-    let texts = visitor::texts(&request);
-    let name = named(&request, &name)?;
+pub(crate) async fn show(Administrator(desk): Administrator, system: Data<System>, name: Path<String>) -> PageResult {
+    let texts = desk.texts;
+    let query: ReplicasQuery = desk.query()?;
+    let name = named(&desk, &name)?;
     let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));
     let live = Live::from_statuses(texts, &name, &statuses, layouts.as_ref());
     let written = system.shop.system.census.written().await;
@@ -192,8 +176,7 @@ pub(crate) async fn show(
         links.push(Link::new(format!("/desk/replicas/{name}/leave"), texts.desk_system().leave_link()));
     }
     let page = ReplicaPage {
-        frame: frame(&request, &name),
-        desk: DeskFrame::new(&system.shop, &session, Section::System),
+        frame: desk.frame(Section::System, &name),
         live,
         notice: query.done.is_some().then_some(texts.desk_system().layout_changes()),
         steps: if is_in {
@@ -210,18 +193,17 @@ pub(crate) async fn show(
 
 /// Streams the replica's progress until the operator's session ends.
 pub(crate) async fn events(
-    AdministratorEvents(session): AdministratorEvents,
+    AdministratorEvents(desk): AdministratorEvents,
     system: Data<System>,
     name: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let name = named(&request, &name)?;
-    let Some(place) = system.shop.people.staff.watchers.place(visitor::address(&request)) else {
+) -> PageResult {
+    let texts = desk.texts;
+    let name = named(&desk, &name)?;
+    let Some(place) = desk.shop.people.staff.watchers.place(visitor::address(&desk.request)) else {
         return Ok(no_place());
     };
     Ok(going_on(place, async move || {
-        if role(&system.shop, &session).is_none() {
+        if !desk.is_signed_in() {
             return LiveUpdate::Over;
         }
         let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));

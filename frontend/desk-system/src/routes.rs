@@ -1,11 +1,12 @@
 //! The routes of the System pages.
 
 use crate::{alarms, picture, replicas};
-use serve::endpoint::{Endpoint, page_at};
+use desk::endpoint::page_at;
+use serve::endpoint::Endpoint;
 
 /// Returns the routes. They need [`shop::Shop`], [`operations::Operations`] and [`System`](crate::System) as application data.
 pub fn endpoints() -> Vec<Endpoint> {
-    vec![
+    let endpoints = [
         page_at("/desk").read(picture::show),
         page_at("/desk/events").get(picture::events),
         page_at("/desk/alarms").read(alarms::show).post(alarms::send_test).example("token=x"),
@@ -21,5 +22,6 @@ pub fn endpoints() -> Vec<Endpoint> {
             .read(replicas::change::show_join)
             .post(replicas::change::join)
             .example("token=x&do=add&confirm=cartZ"),
-    ]
+    ];
+    endpoints.map(Endpoint::from).into()
 }

@@ -1,15 +1,18 @@
-//! Who may use which page of the desk. A handler gets its session only from an extractor, whose name says which role it needs.
+//! Who may use which page of the desk. A handler gets its [`Desk`] only from an extractor, whose name says which role it needs.
 //!
-//! An administrator may do all that a seller may. The extractors of pages refuse a POST, so a form can't skip its token.
+//! An administrator may do all that a seller may. A body comes only from the same extractor, which has then checked the form's
+//! token. The route table accepts no other way to a body: see [`crate::endpoint`].
 
 use crate::refusal::own_address;
 use crate::sign_in;
+use crate::upload::{CommonRules, Upload, UploadRules};
 use actix_web::dev::Payload;
 use actix_web::error::InternalError;
 use actix_web::web::Data;
 use actix_web::{Error, FromRequest, HttpRequest};
-use domain::{Problem, ProblemKind};
+use domain::{OperatorName, Problem, ProblemKind};
 use futures::future::LocalBoxFuture;
+use operations::Operations;
 use serde::de::DeserializeOwned;
 use serve::input::{Form, parse_pairs};
 use serve::{ErrorStyle, clock};
@@ -17,27 +20,80 @@ use shop::Shop;
 use shop::people::accounts::staff::{self as staff_accounts, Role};
 use shop::people::staff_sessions::{COOKIE, OperatorSession};
 use std::future::{Ready, ready};
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::see_other;
+use web::visitor;
+
+/// A request of a member of staff that has passed its checks, with all that is needed to answer it.
+#[non_exhaustive]
+pub struct Desk {
+    pub shop: Data<Shop>,
+    pub request: HttpRequest,
+    pub session: OperatorSession,
+    /// The texts in the operator's language.
+    pub texts: Texts,
+}
+
+impl Desk {
+    /// Returns the operator's name, for the record of changes.
+    pub fn who(&self) -> &OperatorName {
+        self.session.who()
+    }
+
+    /// For a page that sellers share with administrators, but may not use in every way.
+    pub fn is_administrator(&self) -> bool {
+        role(&self.shop, &self.session) == Some(Role::Administrator)
+    }
+
+    /// Whether the session is still valid. A stream of events outlasts the check of its request.
+    pub fn is_signed_in(&self) -> bool {
+        role(&self.shop, &self.session).is_some()
+    }
+
+    /// Parses the query string.
+    pub fn query<T: DeserializeOwned>(&self) -> Result<T, Problem> {
+        parse_pairs(self.request.query_string().as_bytes())
+    }
+
+    pub fn operations(&self) -> &Data<Operations> {
+        self.request.app_data().expect("the desk's routes have the operations")
+    }
+
+    /// Returns the desk and the operator's role, if the request has a valid session. Checks nothing else.
+    pub(crate) fn from_cookie(request: &HttpRequest) -> Option<(Self, Role)> {
+        let shop = request.app_data::<Data<Shop>>()?.clone();
+        let session = shop.people.staff.gate.open(request.cookie(COOKIE)?, clock::now_ms() / 1000)?;
+        let role = role(&shop, &session)?;
+        Some((Self { shop, request: request.clone(), session, texts: visitor::texts(request) }, role))
+    }
+
+    /// Checks that a form comes from a page of this session.
+    pub(crate) fn check_token(&self, token: &str) -> Result<(), Problem> {
+        if self.shop.people.staff.gate.is_form_token(&self.session, token) { Ok(()) } else { Err(wrong_token()) }
+    }
+}
 
 /// A seller who opens a page. A visitor without a session is sent to sign in and come back.
-pub struct Seller(pub OperatorSession);
+pub struct Seller(pub Desk);
 
-pub struct Administrator(pub OperatorSession);
-
-/// A seller's form with the session's token. `T` has the other fields.
-pub struct SellerForm<T>(pub OperatorSession, pub T);
-
-pub struct AdministratorForm<T>(pub OperatorSession, pub T);
+pub struct Administrator(pub Desk);
 
 /// The script of an open page, which asks for events. It gets 401 in place of a redirect.
-pub struct AdministratorEvents(pub OperatorSession);
+pub struct AdministratorEvents(pub Desk);
 
-/// A form with a file, of which nothing is read yet. The handler streams it, and passes its token to [`check_token`].
-pub struct AdministratorUpload(pub OperatorSession);
+/// A seller's form with the session's token. `T` has the other fields.
+pub struct SellerForm<T>(pub Desk, pub T);
 
-/// The same for any member of staff.
-pub struct SellerUpload(pub OperatorSession);
+pub struct AdministratorForm<T>(pub Desk, pub T);
+
+/// A seller's form with files. Only its token is read yet; the handler streams the rest.
+pub struct SellerUpload<R = CommonRules>(pub Desk, pub Upload<R>);
+
+pub struct AdministratorUpload<R = CommonRules>(pub Desk, pub Upload<R>);
+
+/// An extractor that checks the role and, if it reads a body, the token.
+pub trait Access: FromRequest {}
 
 /// A form that has only its token.
 #[derive(serde::Deserialize)]
@@ -46,6 +102,8 @@ pub struct NoFields {}
 
 macro_rules! extractor {
     ($name:ident, $check:ident, $role:expr) => {
+        impl Access for $name {}
+
         impl FromRequest for $name {
             type Error = Error;
             type Future = Ready<Result<Self, Error>>;
@@ -55,33 +113,32 @@ macro_rules! extractor {
             }
         }
     };
-    ($name:ident<T>, $role:expr) => {
-        impl<T: DeserializeOwned> FromRequest for $name<T> {
+    ($name:ident<T: $bound:ident>, $read:ident, $role:expr) => {
+        impl<T: $bound> Access for $name<T> {}
+
+        impl<T: $bound> FromRequest for $name<T> {
             type Error = Error;
             type Future = LocalBoxFuture<'static, Result<Self, Error>>;
 
             fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
-                let fields = Form::from_request(request, payload);
                 let request = request.clone();
-                Box::pin(async move {
-                    let (session, form) = read_form(&request, $role, fields.await?.0)?;
-                    Ok(Self(session, form))
-                })
+                let payload = payload.take();
+                Box::pin(async move { $read(&request, payload, $role).await.map(|(desk, body)| Self(desk, body)) })
             }
         }
     };
 }
 
-extractor!(Seller, page_session, Role::Seller);
-extractor!(Administrator, page_session, Role::Administrator);
-extractor!(SellerForm<T>, Role::Seller);
-extractor!(AdministratorForm<T>, Role::Administrator);
-extractor!(AdministratorEvents, events_session, Role::Administrator);
-extractor!(SellerUpload, form_session, Role::Seller);
-extractor!(AdministratorUpload, form_session, Role::Administrator);
+extractor!(Seller, admit_to_page, Role::Seller);
+extractor!(Administrator, admit_to_page, Role::Administrator);
+extractor!(AdministratorEvents, admit_to_events, Role::Administrator);
+extractor!(SellerForm<T: DeserializeOwned>, read_form, Role::Seller);
+extractor!(AdministratorForm<T: DeserializeOwned>, read_form, Role::Administrator);
+extractor!(SellerUpload<T: UploadRules>, open_upload, Role::Seller);
+extractor!(AdministratorUpload<T: UploadRules>, open_upload, Role::Administrator);
 
 /// Returns the role of a session; `None` if it has expired or was ended, or if its staff account was changed or removed.
-pub fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
+fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
     if session.has_ended(clock::now_ms() / 1000) || shop.people.staff.sign_outs.refuses(session) {
         return None;
     }
@@ -89,77 +146,67 @@ pub fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
     staff_accounts::find(shop, session.who()).filter(|account| account.version == version).map(|account| account.role)
 }
 
-/// Returns the operator's session and role, if the session is valid.
-pub(crate) fn signed_in(shop: &Shop, request: &HttpRequest) -> Option<(OperatorSession, Role)> {
-    let session = shop.people.staff.gate.open(request.cookie(COOKIE)?, clock::now_ms() / 1000)?;
-    role(shop, &session).map(|role| (session, role))
-}
-
-/// Checks that a form comes from a page of this session.
-///
-/// # Errors
-/// 403 if it does not.
-pub fn check_token(shop: &Shop, session: &OperatorSession, token: &str) -> Result<(), PageRefusal> {
-    if shop.people.staff.gate.is_form_token(session, token) { Ok(()) } else { Err(wrong_token()) }
-}
-
-/// For a page that sellers share with administrators, but may not use in every way.
-pub fn is_administrator(shop: &Shop, session: &OperatorSession) -> bool {
-    role(shop, session) == Some(Role::Administrator)
-}
-
 pub fn needs_administrator() -> Problem {
     Problem::definite(403, ProblemKind::WrongRole, "Only an administrator can do this.")
 }
 
-fn wrong_token() -> PageRefusal {
-    Problem::definite(403, ProblemKind::WrongToken, "This form does not belong to your session.").into()
+pub(crate) fn wrong_token() -> Problem {
+    Problem::definite(403, ProblemKind::WrongToken, "This form does not belong to your session.")
 }
 
 fn not_signed_in(status: u16) -> Error {
     PageRefusal::from(Problem::definite(status, ProblemKind::NotSignedIn, "Sign in at the desk first.")).into()
 }
 
-fn shop(request: &HttpRequest) -> &Shop {
-    request.app_data::<Data<Shop>>().expect("the desk's routes have the shop")
-}
-
-/// Returns the session, if there is one. Fails if it lacks the role.
-fn session(request: &HttpRequest, required: Role) -> Result<Option<OperatorSession>, PageRefusal> {
-    let Some((session, role)) = signed_in(shop(request), request) else { return Ok(None) };
-    web::visitor::learn_from_staff(request);
+/// Returns the desk, if there is a session. Fails if the session lacks the role.
+fn admit(request: &HttpRequest, required: Role) -> Result<Option<Desk>, PageRefusal> {
+    let Some((desk, role)) = Desk::from_cookie(request) else { return Ok(None) };
+    visitor::learn_from_staff(request);
     match (role, required) {
-        (Role::Administrator, _) | (Role::Seller, Role::Seller) => Ok(Some(session)),
+        (Role::Administrator, _) | (Role::Seller, Role::Seller) => Ok(Some(desk)),
         (Role::Seller, Role::Administrator) => Err(needs_administrator().into()),
     }
 }
 
-fn page_session(request: &HttpRequest, required: Role) -> Result<OperatorSession, Error> {
+/// Refuses a POST, so that a form can't skip its token.
+fn admit_to_page(request: &HttpRequest, required: Role) -> Result<Desk, Error> {
     if !request.method().is_safe() {
-        return Err(wrong_token().into());
+        return Err(PageRefusal::from(wrong_token()).into());
     }
     let redirect = || InternalError::from_response("no session", see_other(&sign_in::href(own_address(request))));
-    Ok(session(request, required)?.ok_or_else(redirect)?)
+    Ok(admit(request, required)?.ok_or_else(redirect)?)
 }
 
-fn events_session(request: &HttpRequest, required: Role) -> Result<OperatorSession, Error> {
-    page_session(request, required).map_err(|_| not_signed_in(401))
+fn admit_to_events(request: &HttpRequest, required: Role) -> Result<Desk, Error> {
+    admit_to_page(request, required).map_err(|_| not_signed_in(401))
 }
 
-fn form_session(request: &HttpRequest, required: Role) -> Result<OperatorSession, Error> {
+fn admit_to_form(request: &HttpRequest, required: Role) -> Result<Desk, Error> {
     serve::intent::reject_cross_site(request).map_err(PageRefusal::from)?;
-    session(request, required)?.ok_or_else(|| not_signed_in(403))
+    admit(request, required)?.ok_or_else(|| not_signed_in(403))
 }
 
-fn read_form<T: DeserializeOwned>(
+/// Checks the role before any of the body is read, because the body can be large.
+async fn open_upload<R: UploadRules>(
     request: &HttpRequest,
+    payload: Payload,
     required: Role,
-    fields: Vec<(String, String)>,
-) -> Result<(OperatorSession, T), Error> {
-    let session = form_session(request, required)?;
+) -> Result<(Desk, Upload<R>), Error> {
+    let desk = admit_to_form(request, required)?;
+    let upload = Upload::open(&desk, payload).await.map_err(PageRefusal::from)?;
+    Ok((desk, upload))
+}
+
+async fn read_form<T: DeserializeOwned>(
+    request: &HttpRequest,
+    mut payload: Payload,
+    required: Role,
+) -> Result<(Desk, T), Error> {
+    let Form(fields) = Form::<Vec<(String, String)>>::from_request(request, &mut payload).await?;
+    let desk = admit_to_form(request, required)?;
     let (tokens, others): (Vec<_>, Vec<_>) = fields.into_iter().partition(|(name, _)| name == "token");
-    check_token(shop(request), &session, tokens.first().map_or("", |(_, token)| token))?;
+    desk.check_token(tokens.first().map_or("", |(_, token)| token)).map_err(PageRefusal::from)?;
     let others = form_urlencoded::Serializer::new(String::new()).extend_pairs(others).finish();
     let form = parse_pairs(others.as_bytes()).map_err(|problem| ErrorStyle::from_request(request).refuse(problem))?;
-    Ok((session, form))
+    Ok((desk, form))
 }

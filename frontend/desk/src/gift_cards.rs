@@ -7,11 +7,9 @@ pub(crate) mod import;
 pub(crate) mod report;
 pub(crate) mod wording;
 
-use crate::access::{Seller, SellerForm, is_administrator, needs_administrator};
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::access::{Desk, Seller, SellerForm, needs_administrator};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceId, CardOrigin};
@@ -20,17 +18,12 @@ use domain::money::has_decimals;
 use domain::note::Note;
 use domain::{IdempotencyKey, Problem};
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use settings::Setting;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeSet;
 use text::Texts;
 use uuid::Uuid;
-use web::failure::PageRefusal;
 use web::field::Choice;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 use wording::{FormRefusal, read_amount};
 
 pub(crate) const PATH: &str = "/desk/gift-cards";
@@ -44,8 +37,7 @@ const LARGE_WHOLE_CENTS: u64 = 100_000 * 100;
 #[derive(Template)]
 #[template(path = "pages/desk/gift_cards.html")]
 struct CardsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     is_frozen: bool,
     /// What was typed into the form that was refused.
@@ -70,15 +62,16 @@ struct CardRow {
 }
 
 impl CardRow {
-    fn new(shop: &Shop, texts: Texts, history: &CardHistory) -> Option<Self> {
+    fn new(desk: &Desk, history: &CardHistory) -> Option<Self> {
+        let texts = desk.texts;
         let (issued_ms, card) = history.balance.issue?;
         Some(Self {
             id: history.id,
             ending: card.ending.to_string(),
             origin: wording::origin(texts, card.origin),
-            day: texts.day(shop.settings.current().zone().day(issued_ms)),
-            value: texts.money(card.cents, &shop.currency),
-            balance: texts.money(history.balance.remaining_cents(), &shop.currency),
+            day: texts.day(desk.shop.settings.current().zone().day(issued_ms)),
+            value: texts.money(card.cents, &desk.shop.currency),
+            balance: texts.money(history.balance.remaining_cents(), &desk.shop.currency),
             state: wording::state(texts, history),
         })
     }
@@ -117,29 +110,19 @@ pub(crate) struct CardsForm {
     amounts: Option<String>,
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query: CardsQuery = parse_pairs(request.query_string().as_bytes())?;
-    let texts = visitor::texts(&request);
-    let words = texts.desk_gift_cards();
-    let imported = query.imported.map(|count| Notice::done(words.was_imported(texts.number(count))));
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let query: CardsQuery = desk.query()?;
+    let words = desk.texts.desk_gift_cards();
+    let imported = query.imported.map(|count| Notice::done(words.was_imported(desk.texts.number(count))));
     let notice = imported.or_else(|| query.saved.then(|| Notice::done(words.amounts_saved())));
-    let page = CardsPage::load(&shop, &request, &session, &query, CardsForm::default()).await?;
+    let page = CardsPage::load(&desk, &query, CardsForm::default()).await?;
     Ok(private_page(StatusCode::OK, &CardsPage { notice, ..page }))
 }
 
 impl CardsPage {
-    async fn load(
-        shop: &Shop,
-        request: &HttpRequest,
-        session: &OperatorSession,
-        query: &CardsQuery,
-        mut form: CardsForm,
-    ) -> Result<Self, Problem> {
-        let (texts, settings) = (visitor::texts(request), shop.settings.current());
+    async fn load(desk: &Desk, query: &CardsQuery, mut form: CardsForm) -> Result<Self, Problem> {
+        let shop = &desk.shop;
+        let (texts, settings) = (desk.texts, shop.settings.current());
         let words = texts.desk_gift_cards();
         let mut cards =
             shop.gift_cards.latest(query.ending, query.before.map(|id| (query.before_ms, id)), PAGE_SIZE + 1).await?;
@@ -159,14 +142,13 @@ impl CardsPage {
             form.key = Uuid::new_v4().to_string();
         }
         Ok(Self {
-            frame: frame(request, texts.gift_cards().title()),
-            desk: DeskFrame::new(shop, session, Section::GiftCards),
+            frame: desk.frame(Section::GiftCards, texts.gift_cards().title()),
             notice: None,
             is_frozen: shop.gift_cards.is_frozen(),
             form,
             origins,
             heading: query.ending.map_or_else(|| words.latest().into(), |ending| words.ending_in(ending)),
-            rows: cards.iter().filter_map(|card| CardRow::new(shop, texts, card)).collect(),
+            rows: cards.iter().filter_map(|card| CardRow::new(desk, card)).collect(),
             older,
             lacks_prepayment: !amounts.is_empty() && !settings.sells_gift_cards(),
         })
@@ -181,82 +163,68 @@ fn amounts_text(texts: Texts, currency: &str, amounts: &[u64]) -> String {
 }
 
 /// Shows the page with the reason why a form was refused.
-async fn show_refusal(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    mut form: CardsForm,
-    refusal: FormRefusal,
-) -> Result<HttpResponse, PageRefusal> {
+async fn show_refusal(desk: &Desk, mut form: CardsForm, refusal: FormRefusal) -> PageResult {
     if !refusal.keeps_key {
         form.key.clear();
     }
-    let page = CardsPage::load(shop, request, session, &CardsQuery::default(), form).await?;
+    let page = CardsPage::load(desk, &CardsQuery::default(), form).await?;
     Ok(private_page(refusal.status, &CardsPage { notice: Some(Notice::refusal(refusal.text)), ..page }))
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, mut form): SellerForm<CardsForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn submit(SellerForm(desk, mut form): SellerForm<CardsForm>) -> PageResult {
     let result = match form.what {
-        CardsAction::Find => find(&shop, texts, &form.code).await,
-        CardsAction::Issue => issue(&shop, texts, &session, &mut form).await,
-        CardsAction::SellOnline if !is_administrator(&shop, &session) => return Err(needs_administrator().into()),
-        CardsAction::SellOnline => {
-            sell_online(&shop, texts, &session, form.amounts.as_deref().unwrap_or_default()).await
-        }
+        CardsAction::Find => find(&desk, &form.code).await,
+        CardsAction::Issue => issue(&desk, &mut form).await,
+        CardsAction::SellOnline if !desk.is_administrator() => return Err(needs_administrator().into()),
+        CardsAction::SellOnline => sell_online(&desk, form.amounts.as_deref().unwrap_or_default()).await,
     };
     match result {
         Ok(address) => Ok(see_other(&address)),
-        Err(refusal) => show_refusal(&shop, &request, &session, form, refusal).await,
+        Err(refusal) => show_refusal(&desk, form, refusal).await,
     }
 }
 
 /// Returns the address of a code's card, or of the cards whose codes end like this.
-async fn find(shop: &Shop, texts: Texts, typed: &str) -> Result<String, FormRefusal> {
+async fn find(desk: &Desk, typed: &str) -> Result<String, FormRefusal> {
     if let Ok(ending) = typed.trim_matches(|character: char| !character.is_alphanumeric()).parse::<CodeEnding>() {
         return Ok(format!("{PATH}?ending={ending}"));
     }
-    let unknown = || FormRefusal::invalid(texts.desk_gift_cards().unknown());
-    let id = shop.gift_cards.keys.card_id(&typed.parse::<CardCode>().map_err(|_| unknown())?);
-    let card = shop.gift_cards.history(id).await.map_err(|problem| FormRefusal::new(shop, texts, problem.into()))?;
+    let unknown = || FormRefusal::invalid(desk.texts.desk_gift_cards().unknown());
+    let id = desk.shop.gift_cards.keys.card_id(&typed.parse::<CardCode>().map_err(|_| unknown())?);
+    let card = desk.shop.gift_cards.history(id).await.map_err(|problem| FormRefusal::new(desk, problem.into()))?;
     card.map(|_| format!("{PATH}/{id}")).ok_or_else(unknown)
 }
 
-async fn issue(
-    shop: &Shop,
-    texts: Texts,
-    session: &OperatorSession,
-    form: &mut CardsForm,
-) -> Result<String, FormRefusal> {
-    let cents = read_amount(texts, &shop.currency, &form.amount)?;
-    let large_cents = if has_decimals(&shop.currency) { LARGE_CENTS } else { LARGE_WHOLE_CENTS };
+async fn issue(desk: &Desk, form: &mut CardsForm) -> Result<String, FormRefusal> {
+    let texts = desk.texts;
+    let cents = read_amount(texts, &desk.shop.currency, &form.amount)?;
+    let large_cents = if has_decimals(&desk.shop.currency) { LARGE_CENTS } else { LARGE_WHOLE_CENTS };
     if cents > large_cents && form.confirmed_amount != form.amount {
         form.confirmed_amount.clone_from(&form.amount);
-        return Err(FormRefusal::invalid(texts.desk_gift_cards().large_amount(texts.money(cents, &shop.currency))));
+        return Err(FormRefusal::invalid(
+            texts.desk_gift_cards().large_amount(texts.money(cents, &desk.shop.currency)),
+        ));
     }
     let origin = form.origin.filter(|origin| CardOrigin::BY_HAND.contains(origin));
     let (origin, key) = origin.zip(form.key.parse::<Uuid>().ok()).ok_or_else(|| FormRefusal::incomplete(texts))?;
-    let card = shop.gift_cards.issue(cents, origin, &IdempotencyKey::fresh(key), session.who()).await;
-    let card = card.map_err(|error| FormRefusal::new(shop, texts, error))?;
+    let card = desk.shop.gift_cards.issue(cents, origin, &IdempotencyKey::fresh(key), desk.who()).await;
+    let card = card.map_err(|error| FormRefusal::new(desk, error))?;
     // The key leads to the code only for this member of staff.
     Ok(format!("{PATH}/{}?key={key}", card.id))
 }
 
-async fn sell_online(shop: &Shop, texts: Texts, session: &OperatorSession, typed: &str) -> Result<String, FormRefusal> {
-    let invalid = || FormRefusal::invalid(texts.desk_gift_cards().invalid_amounts(MAX_AMOUNTS));
+async fn sell_online(desk: &Desk, typed: &str) -> Result<String, FormRefusal> {
+    let shop = &desk.shop;
+    let invalid = || FormRefusal::invalid(desk.texts.desk_gift_cards().invalid_amounts(MAX_AMOUNTS));
     let words = typed.split([' ', ';']).map(|word| word.trim_end_matches(','));
     let numbers = words.filter(|word| word.contains(|character: char| character.is_alphanumeric()));
-    let amounts: Result<BTreeSet<u64>, _> = numbers.map(|word| read_amount(texts, &shop.currency, word)).collect();
+    let amounts: Result<BTreeSet<u64>, _> = numbers.map(|word| read_amount(desk.texts, &shop.currency, word)).collect();
     let amounts = Vec::from_iter(amounts.ok().filter(|amounts| amounts.len() <= MAX_AMOUNTS).ok_or_else(invalid)?);
     let before = shop.settings.current().gift_card_amounts();
-    shop.gift_cards.sell_online(&amounts).await.map_err(|problem| FormRefusal::new(shop, texts, problem.into()))?;
-    let [before, after] = [&before, &amounts].map(|amounts| amounts_text(texts, &shop.currency, amounts));
+    shop.gift_cards.sell_online(&amounts).await.map_err(|problem| FormRefusal::new(desk, problem.into()))?;
+    let [before, after] = [&before, &amounts].map(|amounts| amounts_text(desk.texts, &shop.currency, amounts));
     if before != after {
-        shop.changes.record(session.who(), Note::Setting(Setting::GiftCardAmounts.name().into(), before, after)).await;
+        shop.changes.record(desk.who(), Note::Setting(Setting::GiftCardAmounts.name().into(), before, after)).await;
     }
     Ok(format!("{PATH}?saved=true"))
 }

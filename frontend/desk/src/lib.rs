@@ -7,6 +7,7 @@ pub mod access;
 pub mod backup_warnings;
 mod badges;
 pub mod csv;
+pub mod endpoint;
 mod gift_cards;
 pub mod icons;
 mod orders;

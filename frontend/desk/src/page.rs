@@ -1,15 +1,18 @@
 //! What all pages of the desk share: the navigation, the title, and the notice after a form.
 
-use crate::access::is_administrator;
+use crate::access::Desk;
 use crate::icons::Icon;
-use actix_web::HttpRequest;
+use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use std::fmt::Display;
+use std::ops::Deref;
 use text::Texts;
+use web::failure::PageRefusal;
 use web::page::Frame;
 use web::visitor;
+
+/// What a handler returns. The middleware turns an error into a page.
+pub type PageResult = Result<HttpResponse, PageRefusal>;
 
 /// An entry of the desk's menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,11 +106,9 @@ pub struct HintedButton {
     pub hint: String,
 }
 
-/// Content that all pages of the desk share.
-#[derive(Debug)]
+/// Content that all pages of the desk share. It extends the [`Frame`] of every page, so templates call both `frame`.
 pub struct DeskFrame {
-    /// The token that the forms must send.
-    pub token: String,
+    frame: Frame,
     section: Section,
     /// The name that the operator gave at sign-in.
     pub who: String,
@@ -125,8 +126,7 @@ pub struct DeskFrame {
 #[derive(Template)]
 #[template(path = "parts/desk_navigation.html")]
 struct Navigation<'a> {
-    desk: &'a DeskFrame,
-    frame: &'a Frame,
+    frame: &'a DeskFrame,
 }
 
 /// A mode in which online payments move no real money.
@@ -136,48 +136,65 @@ enum PaymentTrial {
     Simulation,
 }
 
-impl DeskFrame {
+impl Desk {
     /// Returns the frame of a page in this section.
-    pub fn new(shop: &Shop, session: &OperatorSession, section: Section) -> Self {
+    pub fn frame(&self, section: Section, title: impl Display) -> DeskFrame {
+        let shop = &self.shop;
         let trial = if shop.orders.payments.is_simulated() { PaymentTrial::Simulation } else { PaymentTrial::TestMode };
         let settings = shop.settings.current();
         let is_trial =
             settings.is_payment_test() || shop.orders.payments.is_simulated() && settings.stripe_key().is_some();
-        let is_administrator = is_administrator(shop, session);
-        Self {
-            token: shop.people.staff.gate.form_token(session),
+        let is_administrator = self.is_administrator();
+        let token = shop.people.staff.gate.form_token(&self.session);
+        DeskFrame {
+            frame: Frame { token, ..plain_frame(&self.request, title) },
             section,
-            who: session.who().to_string(),
+            who: self.who().to_string(),
             is_administrator,
             may_add_copies: is_administrator || settings.sellers_may_add_copies(),
             has_pages: shop.buying.carts.are_enabled(),
             payment_trial: is_trial.then_some(trial),
         }
     }
+}
+
+impl Deref for DeskFrame {
+    type Target = Frame;
+
+    fn deref(&self) -> &Frame {
+        &self.frame
+    }
+}
+
+impl DeskFrame {
+    /// Sets the text in the search box.
+    pub(crate) fn searching(self, query: &str) -> Self {
+        Self { frame: self.frame.searching(query), ..self }
+    }
 
     /// Returns the HTML of the menu and the top bar.
-    pub fn navigation<'a>(&'a self, frame: &'a Frame) -> impl Display {
-        Navigation { desk: self, frame }
+    pub fn navigation(&self) -> impl Display {
+        Navigation { frame: self }
     }
 
     /// Returns the label which says that online payments move no real money.
-    fn test_mark(&self, frame: &Frame) -> Option<&'static str> {
+    fn test_mark(&self) -> Option<&'static str> {
         self.payment_trial.map(|trial| match trial {
-            PaymentTrial::TestMode => frame.texts.desk_online().test_mode(),
-            PaymentTrial::Simulation => frame.texts.desk_online().simulation(),
+            PaymentTrial::TestMode => self.texts.desk_online().test_mode(),
+            PaymentTrial::Simulation => self.texts.desk_online().simulation(),
         })
     }
 
     /// Returns the links to the sections that this operator may open.
-    fn menu(&self, frame: &Frame) -> impl Iterator<Item = MenuLink> {
+    fn menu(&self) -> impl Iterator<Item = MenuLink> {
         let sections = Section::ALL.into_iter().filter(|section| self.is_administrator || section.is_for_sellers());
         let sections = sections.filter(|section| self.has_pages || *section != Section::Pages);
-        sections.map(|section| section.link(frame.texts, self.section))
+        sections.map(|section| section.link(self.texts, self.section))
     }
 }
 
-/// Returns the frame of a page with this title, in the operator's language.
-pub fn frame(request: &HttpRequest, title: impl Display) -> Frame {
+/// Returns the frame of a page without the menu, which needs no session.
+pub(crate) fn plain_frame(request: &HttpRequest, title: impl Display) -> Frame {
     Frame::titled(request, format!("{title} · {}", visitor::texts(request).desk().title())).unlisted()
 }
 

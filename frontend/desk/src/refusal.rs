@@ -1,19 +1,17 @@
 //! Shows the errors below `/desk` as pages of the desk, in the reader's language and with a way back.
 
-use crate::access::signed_in;
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::Desk;
+use crate::page::{DeskFrame, Section, plain_frame};
 use crate::sign_in;
 use actix_web::body::{BoxBody, MessageBody};
 use actix_web::dev::{ServiceRequest, ServiceResponse};
 use actix_web::http::header::REFERER;
 use actix_web::middleware::Next;
-use actix_web::web::Data;
 use actix_web::{Error, HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{Problem, ProblemKind};
 use serve::origin::path_in_shop;
 use serve::request_id;
-use shop::Shop;
 use text::{BaseLanguage, Link, Texts, TitledText};
 use web::failure::{PageRefusal, Retry, with_page_by};
 use web::page::{Frame, private_page, status_of};
@@ -35,8 +33,7 @@ struct Failure<'a> {
 #[derive(Template)]
 #[template(path = "pages/desk/failure.html")]
 struct FailurePage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     failure: Failure<'a>,
 }
 
@@ -56,9 +53,7 @@ where
     if !is_under(response.request().path(), &["/desk"]) {
         return Ok(response);
     }
-    let Some(shop) = response.request().app_data::<Data<Shop>>().cloned() else { return Ok(response) };
-
-    Ok(with_page_by(response, |refusal, request| page(&shop, refusal, request)))
+    Ok(with_page_by(response, page))
 }
 
 /// Returns the address of a request that can be repeated by a link.
@@ -72,7 +67,7 @@ fn previous_page(request: &HttpRequest) -> Option<&str> {
     path_in_shop(request, referrer).filter(|path| sign_in::is_desk_page(path) && own_address(request) != Some(*path))
 }
 
-fn page(shop: &Shop, refusal: &PageRefusal, request: &HttpRequest) -> HttpResponse {
+fn page(refusal: &PageRefusal, request: &HttpRequest) -> HttpResponse {
     let texts = visitor::texts(request);
     let problem = refusal.problem();
     let failure = Failure {
@@ -82,14 +77,12 @@ fn page(shop: &Shop, refusal: &PageRefusal, request: &HttpRequest) -> HttpRespon
         links: links(texts, refusal, request),
         request_id: request_id::current().filter(|_| problem.status >= 500).map(|id| id.to_string()),
     };
-    let frame = frame(request, failure.text.title);
-    match signed_in(shop, request) {
-        Some((session, _)) => {
-            let desk = DeskFrame::new(shop, &session, section(request.path()));
-            private_page(status_of(problem), &FailurePage { frame, desk, failure })
-        }
-        None => private_page(status_of(problem), &PlainFailurePage { frame, failure }),
-    }
+    let Some((desk, _)) = Desk::from_cookie(request) else {
+        let frame = plain_frame(request, failure.text.title);
+        return private_page(status_of(problem), &PlainFailurePage { frame, failure });
+    };
+    let frame = desk.frame(section(request.path()), failure.text.title);
+    private_page(status_of(problem), &FailurePage { frame, failure })
 }
 
 fn links(texts: Texts, refusal: &PageRefusal, request: &HttpRequest) -> Vec<Link> {

@@ -8,12 +8,10 @@ pub(crate) mod sellers;
 pub(crate) mod stock;
 mod titles;
 
-use crate::access::Administrator;
+use crate::access::{Administrator, Desk};
 use crate::orders::payments::method_name;
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use chart::Chart;
 use domain::Problem;
@@ -21,16 +19,12 @@ use domain::calendar::{Date, add_days};
 use order_rules::report::{Day, Period, Report};
 use period::{ReportQuery, presets};
 use sellers::SoldTitle;
-use serve::input::parse_pairs;
-use shop::Shop;
 use shop::order_reader::listing::DaySales;
 use std::collections::BTreeMap;
 use std::iter::successors;
 use text::{Fact, Texts};
-use web::failure::PageRefusal;
 use web::field::Choice;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 /// The number of best sellers on the page. The restock suggestions have all.
 const BEST_SELLERS: usize = 10;
@@ -40,8 +34,7 @@ const MAX_DAYS: i32 = 3_653;
 #[derive(Template)]
 #[template(path = "pages/desk/reports.html")]
 struct ReportsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     /// The usual periods.
     presets: Vec<PeriodLink>,
     /// The months for the tax adviser, this one first.
@@ -152,14 +145,10 @@ fn every_day(report: &Report, period: &Period) -> Vec<DaySales> {
     successors(Some(period.first), |day| day.tomorrow().ok()).take_while(|day| *day <= period.last).map(sales).collect()
 }
 
-pub(super) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let query: ReportQuery = parse_pairs(request.query_string().as_bytes())?;
-    let settings = shop.settings.current();
+pub(super) async fn show(Administrator(desk): Administrator) -> PageResult {
+    let texts = desk.texts;
+    let query: ReportQuery = desk.query()?;
+    let settings = desk.shop.settings.current();
     let period = query.period(&settings);
     let (from, to) = match &period {
         Some(period) => (period.first.to_string(), period.last.to_string()),
@@ -170,7 +159,7 @@ pub(super) async fn show(
         Some(period) if period.last >= add_days(period.first, MAX_DAYS) => {
             (None, Some(texts.desk_reports().long_period()))
         }
-        Some(period) => (Some(load(&shop, texts, &period).await?), None),
+        Some(period) => (Some(load(&desk, &period).await?), None),
     };
     let mut has_current = false;
     let preset = |(name, first, last): (String, Date, Date)| {
@@ -179,8 +168,7 @@ pub(super) async fn show(
         PeriodLink { href: format!("/desk/reports?from={first}&to={last}"), label: name, is_current }
     };
     let page = ReportsPage {
-        frame: frame(&request, texts.desk().reports()),
-        desk: DeskFrame::new(&shop, &session, Section::Reports),
+        frame: desk.frame(Section::Reports, texts.desk().reports()),
         months: period::months(texts, settings.today()),
         presets: presets(texts, settings.today()).map(preset).into(),
         from,
@@ -191,7 +179,9 @@ pub(super) async fn show(
     Ok(private_page(if refusal.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }, &page))
 }
 
-async fn load(shop: &Shop, texts: Texts, period: &Period) -> Result<Figures, Problem> {
+async fn load(desk: &Desk, period: &Period) -> Result<Figures, Problem> {
+    let shop = &desk.shop;
+    let texts = desk.texts;
     let report = shop.order_reader.report(period).await?;
     let sold = shop.order_reader.best_sellers(&report.sold, BEST_SELLERS).await?;
     let best_sellers = sold.iter().map(|(book, copies)| SoldTitle::new(texts, book, *copies)).collect();

@@ -10,7 +10,7 @@ mod today;
 
 use serve::endpoint::Endpoint;
 
-/// Returns the routes of the desk. They need [`shop::Shop`] as application data.
+/// Returns the routes of the desk. They need [`shop::Shop`] and [`operations::Operations`] as application data.
 pub fn endpoints() -> Vec<Endpoint> {
     // The first match wins: `/desk/orders/pick` has to come before `/desk/orders/{id}`.
     let areas = [
@@ -20,7 +20,6 @@ pub fn endpoints() -> Vec<Endpoint> {
         counter::endpoints(),
         gift_cards::endpoints(),
         to_order::endpoints(),
-        access::endpoints(),
     ];
-    areas.into_iter().flatten().collect()
+    areas.into_iter().flatten().map(Endpoint::from).chain(access::endpoints()).collect()
 }

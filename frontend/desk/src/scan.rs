@@ -32,37 +32,26 @@ mod staff_discount;
 mod stock;
 pub(crate) mod unrecognised;
 
-use crate::access::{Seller, SellerForm, needs_administrator, role};
+use crate::access::{Desk, Seller, SellerForm, needs_administrator};
+use crate::page::PageResult;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use domain::{IdempotencyKey, ItemId, Problem};
 use form::{Action, ScanForm, View};
 use line::{Article, ScanLine};
 use list::{ListError, Mode, ScanList};
 use page::{Button, ButtonLink, Report};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use serve::input::parse_pairs;
-use shop::Shop;
-use shop::people::accounts::staff::Role;
-use shop::people::staff_sessions::OperatorSession;
 use shop::stock::order_book::OrderBook;
 use std::collections::BTreeMap;
-use text::Texts;
 use uuid::Uuid;
-use web::failure::PageRefusal;
 use web::page::see_other;
-use web::visitor;
 
 /// Maximum size of the form, in bytes. It has room for the longest count twice, because a button can bring one back.
 pub(crate) const FORM_BYTES: usize = 1024 * 1024;
 
-/// A request to the page, and what it has done so far.
-struct Visit<'a> {
-    shop: &'a Shop,
-    request: &'a HttpRequest,
-    session: OperatorSession,
-    texts: Texts,
+/// The list of a form, and what the request has done with it so far.
+struct ListEditor<'a> {
+    desk: &'a Desk,
     list: ScanList,
     /// The copies of each book for which it is decided whether they go to an order.
     assigned: BTreeMap<ItemId, u32>,
@@ -73,67 +62,50 @@ struct Visit<'a> {
 }
 
 /// Shows the page. Its address may contain a list, to which another page returns.
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let form = ScanForm::from_fields(parse_pairs(request.query_string().as_bytes())?)?;
-    let mut visit = Visit::new(&shop, &request, session, &form)?;
-    visit.identify_unknown_codes().await;
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let form = ScanForm::from_fields(desk.query()?)?;
+    let mut editor = ListEditor::new(&desk, &form)?;
+    editor.identify_unknown_codes().await;
     if let Some(number) = form.placed {
-        let texts = visit.texts.desk_scan();
-        let link = ButtonLink::to_order(visit.texts, number);
+        let texts = desk.texts.desk_scan();
+        let link = ButtonLink::to_order(desk.texts, number);
         let report = Report::success(texts.placed(), texts.placed_hint(number.short()));
-        visit.report = Report { link: Some(link), ends_list: true, ..report };
+        editor.report = Report { link: Some(link), ends_list: true, ..report };
     }
-    Ok(visit.render().await)
+    Ok(editor.render().await)
 }
 
 /// Changes or books the list.
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
     let form = ScanForm::from_fields(fields)?;
-    let mut visit = Visit::new(&shop, &request, session, &form)?;
-    let is_valid = visit.take_typed_copies(&form.copies);
-    let is_as_shown = !visit.assign_new_copies().await && is_valid;
+    let mut editor = ListEditor::new(&desk, &form)?;
+    let is_valid = editor.take_typed_copies(&form.copies);
+    let is_as_shown = !editor.assign_new_copies().await && is_valid;
     match form.action {
         // Staff see what a scan has added before anything is booked.
-        _ if !form.codes.is_empty() => visit.scan_all(&form.codes).await,
+        _ if !form.codes.is_empty() => editor.scan_all(&form.codes).await,
         _ if !is_as_shown => {}
-        Some(Action::Book | Action::Found(..)) if visit.has_open_choice().await => {
-            let words = visit.texts.used_books();
-            visit.report = Report::problem(StatusCode::OK, words.which_copy(), words.choose_first());
+        Some(Action::Book | Action::Found(..)) if editor.has_open_choice().await => {
+            let words = desk.texts.used_books();
+            editor.report = Report::problem(StatusCode::OK, words.which_copy(), words.choose_first());
         }
-        Some(Action::Book) if form.mode == Mode::Phone && visit.list.basket().is_some() => {
-            return Ok(see_other(&phone::href(&visit.list)));
+        Some(Action::Book) if form.mode == Mode::Phone && editor.list.basket().is_some() => {
+            return Ok(see_other(&phone::href(&editor.list)));
         }
-        Some(action) => Box::pin(visit.act(action)).await?,
-        None => visit.identify_unknown_codes().await,
+        Some(action) => Box::pin(editor.act(action)).await?,
+        None => editor.identify_unknown_codes().await,
     }
-    Ok(visit.render().await)
+    Ok(editor.render().await)
 }
 
-impl<'a> Visit<'a> {
-    fn new(
-        shop: &'a Shop,
-        request: &'a HttpRequest,
-        session: OperatorSession,
-        form: &ScanForm,
-    ) -> Result<Self, Problem> {
-        let texts = visitor::texts(request);
-        if form.mode.is_count() && role(shop, &session) != Some(Role::Administrator) {
+impl<'a> ListEditor<'a> {
+    fn new(desk: &'a Desk, form: &ScanForm) -> Result<Self, Problem> {
+        if form.mode.is_count() && !desk.is_administrator() {
             return Err(needs_administrator());
         }
         let list = parse_list(form.mode, &form.list)?;
         Ok(Self {
-            shop,
-            request,
-            session,
-            texts,
+            desk,
             assigned: list.copies_by_book(),
             list,
             ordered: OrderBook::default(),
@@ -200,7 +172,7 @@ impl<'a> Visit<'a> {
     }
 
     fn clear(&mut self) {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let hint = if self.list.is_sent { texts.cleared_after_sending() } else { "" };
         let undo = Button { value: format!("restore {}", self.list), label: texts.restore().into() };
         self.report = Report { button: Some(undo), ..Report::success(texts.cleared(), hint) };
@@ -223,11 +195,11 @@ impl<'a> Visit<'a> {
     }
 
     fn refuse_change(&mut self, error: ListError) {
-        let (texts, mode) = (self.texts.desk_scan(), self.list.mode);
+        let (texts, mode) = (self.desk.texts.desk_scan(), self.list.mode);
         let reason = match error {
             ListError::Sent => texts.send_first().into(),
-            ListError::TooManyLines => texts.list_full(self.texts.number(mode.max_lines() as u64)),
-            ListError::TooManyCopies => texts.invalid_copies(self.texts.number(mode.max_copies().into())),
+            ListError::TooManyLines => texts.list_full(self.desk.texts.number(mode.max_lines() as u64)),
+            ListError::TooManyCopies => texts.invalid_copies(self.desk.texts.number(mode.max_copies().into())),
         };
         self.report = Report::problem(StatusCode::UNPROCESSABLE_ENTITY, texts.not_changed(), reason);
     }

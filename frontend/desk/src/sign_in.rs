@@ -2,8 +2,8 @@
 
 pub(crate) mod welcome;
 
-use crate::access::{NoFields, SellerForm, signed_in};
-use crate::page::frame;
+use crate::access::{Desk, NoFields, SellerForm};
+use crate::page::{PageResult, plain_frame};
 use actix_web::http::StatusCode;
 use actix_web::http::header::{HeaderName, HeaderValue, RETRY_AFTER};
 use actix_web::web::Data;
@@ -20,7 +20,6 @@ use shop::people::accounts::{is_common_password, staff};
 use shop::people::staff_sessions::{DeskSignInError, Gate, OperatorSession};
 use text::Texts;
 use uuid::Uuid;
-use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
 use web::paths::is_under;
 use web::visitor;
@@ -123,13 +122,13 @@ pub fn enter(shop: &Shop, request: &HttpRequest, session: &OperatorSession, next
 }
 
 fn render(request: &HttpRequest, status: StatusCode, name: &str, next: &str, error: FormError) -> HttpResponse {
-    let frame = frame(request, visitor::texts(request).layout().sign_in());
+    let frame = plain_frame(request, visitor::texts(request).layout().sign_in());
     private_page(status, &SignInPage { frame, name, next, error })
 }
 
-pub(crate) async fn show(shop: Data<Shop>, Query(query): Query<SignInQuery>, request: HttpRequest) -> HttpResponse {
+pub(crate) async fn show(Query(query): Query<SignInQuery>, request: HttpRequest) -> HttpResponse {
     let next = destination(&query.next);
-    if signed_in(&shop, &request).is_some() {
+    if Desk::from_cookie(&request).is_some() {
         return see_other(next);
     }
     let mut response = render(&request, StatusCode::OK, "", next, FormError::default());
@@ -161,11 +160,7 @@ async fn authenticate(
 }
 
 /// Signs an operator in.
-pub(crate) async fn sign_in(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    Form(form): Form<DeskSignInForm>,
-) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn sign_in(shop: Data<Shop>, request: HttpRequest, Form(form): Form<DeskSignInForm>) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
     let texts = visitor::texts(&request);
     let next = destination(&form.next);
@@ -190,14 +185,10 @@ pub(crate) async fn sign_in(
 }
 
 /// Ends the session, also for copies of its cookie.
-pub(crate) async fn sign_out(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, _): SellerForm<NoFields>,
-) -> Result<HttpResponse, PageRefusal> {
-    shop.people.staff.sign_outs.end(&session).await;
-    tracing::info!(operator = session.name(), "signed out of the desk");
-    Ok(visitor::with_cookie(see_other(PATH), &Gate::ended(visitor::is_https(&request))))
+pub(crate) async fn sign_out(SellerForm(desk, _): SellerForm<NoFields>) -> PageResult {
+    desk.shop.people.staff.sign_outs.end(&desk.session).await;
+    tracing::info!(operator = desk.session.name(), "signed out of the desk");
+    Ok(visitor::with_cookie(see_other(PATH), &Gate::ended(visitor::is_https(&desk.request))))
 }
 
 /// Parses the new password of the account with this name.

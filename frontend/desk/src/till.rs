@@ -8,24 +8,19 @@ mod preview;
 mod questions;
 pub mod wording;
 
-use crate::access::Seller;
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::access::{Desk, Seller};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, future, stream};
 use questions::Group;
 use serve::clock;
-use shop::Shop;
 use shop::buying::till::{OpenQuestion, TillState};
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeSet;
-use text::{Link, Texts};
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use text::Link;
+use web::page::{private_page, see_other};
 use wording::{Customers, MAX_ORDERS};
 
 pub const PATH: &str = "/desk/till";
@@ -38,8 +33,7 @@ const CONCURRENT_ORDERS: usize = 16;
 #[derive(Template)]
 #[template(path = "pages/desk/till.html")]
 struct TillPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     report: Report,
     status: Status,
     groups: Vec<Group>,
@@ -75,11 +69,11 @@ pub(crate) struct Status {
 }
 
 impl Status {
-    pub(crate) fn new(shop: &Shop, texts: Texts, state: &TillState) -> Self {
-        let moment = |at_ms| texts.moment(at_ms, shop.settings.current().zone()).shown;
+    pub(crate) fn new(desk: &Desk, state: &TillState) -> Self {
+        let moment = |at_ms| desk.texts.moment(at_ms, desk.shop.settings.current().zone()).shown;
         let age = |newest_ms: u64| {
             let minutes = clock::now_ms().saturating_sub(newest_ms) / 60_000;
-            texts.desk_till().newest_sale(moment(newest_ms), crate::today::waited(texts, minutes))
+            desk.texts.desk_till().newest_sale(moment(newest_ms), crate::today::waited(desk.texts, minutes))
         };
         Self {
             age: state.last_import.and_then(|last| last.newest_line_ms).map(age),
@@ -90,67 +84,36 @@ impl Status {
     }
 }
 
-/// A request of a member of staff.
-struct Visit<'a> {
-    shop: &'a Shop,
-    request: &'a HttpRequest,
-    session: &'a OperatorSession,
-    texts: Texts,
+/// Returns the customers of the orders that these questions name, as far as they can be read.
+async fn customers(desk: &Desk, questions: &[OpenQuestion]) -> Customers {
+    let doubts = questions.iter().filter_map(|question| question.doubt.as_ref());
+    let orders: BTreeSet<OrderNumber> = doubts.flat_map(|doubt| doubt.orders().into_iter().take(MAX_ORDERS)).collect();
+    let reader = &desk.shop.order_reader;
+    let load = async |number| {
+        Some((number, reader.customer(&reader.by_number(number).await.ok()?).await?.name.as_str().to_owned()))
+    };
+    stream::iter(orders).map(load).buffered(CONCURRENT_ORDERS).filter_map(future::ready).collect().await
 }
 
-impl<'a> Visit<'a> {
-    fn new(shop: &'a Shop, request: &'a HttpRequest, session: &'a OperatorSession) -> Self {
-        Self { shop, request, session, texts: visitor::texts(request) }
-    }
+async fn till_page(desk: &Desk, status: StatusCode, report: Report) -> Result<HttpResponse, Problem> {
+    let till = &desk.shop.buying.till;
+    let state = till.state().await?;
+    let all = state.questions();
+    let open = if all.is_empty() { Vec::new() } else { till.review(&all[..all.len().min(MAX_SHOWN)]).await? };
+    let words = desk.texts.desk_till();
 
-    fn frames(&self, title: &str) -> (Frame, DeskFrame) {
-        (frame(self.request, title), DeskFrame::new(self.shop, self.session, Section::Scan))
-    }
-
-    /// Returns the customers of the orders that these questions name, as far as they can be read.
-    async fn customers(&self, questions: &[OpenQuestion]) -> Customers {
-        let doubts = questions.iter().filter_map(|question| question.doubt.as_ref());
-        let orders: BTreeSet<OrderNumber> =
-            doubts.flat_map(|doubt| doubt.orders().into_iter().take(MAX_ORDERS)).collect();
-        let reader = &self.shop.order_reader;
-        let load = async |number| {
-            Some((number, reader.customer(&reader.by_number(number).await.ok()?).await?.name.as_str().to_owned()))
-        };
-        stream::iter(orders).map(load).buffered(CONCURRENT_ORDERS).filter_map(future::ready).collect().await
-    }
-
-    async fn till_page(&self, status: StatusCode, report: Report) -> Result<HttpResponse, Problem> {
-        let till = &self.shop.buying.till;
-        let state = till.state().await?;
-        let all = state.questions();
-        let open = if all.is_empty() { Vec::new() } else { till.review(&all[..all.len().min(MAX_SHOWN)]).await? };
-        let words = self.texts.desk_till();
-        let (frame, desk) = self.frames(words.title());
-        let page = TillPage {
-            groups: questions::groups(
-                self.shop,
-                self.texts,
-                &open,
-                &self.customers(&open).await,
-                desk.is_administrator,
-            ),
-            frame,
-            desk,
-            report,
-            status: Status::new(self.shop, self.texts, &state),
-            more: (all.len() > MAX_SHOWN)
-                .then(|| words.shown_questions(open.len(), self.texts.number(all.len() as u64))),
-        };
-        Ok(private_page(status, &page))
-    }
+    let page = TillPage {
+        groups: questions::groups(desk, &open, &customers(desk, &open).await),
+        frame: desk.frame(Section::Scan, words.title()),
+        report,
+        status: Status::new(desk, &state),
+        more: (all.len() > MAX_SHOWN).then(|| words.shown_questions(open.len(), desk.texts.number(all.len() as u64))),
+    };
+    Ok(private_page(status, &page))
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    Ok(Visit::new(&shop, &request, &session).till_page(StatusCode::OK, Report::default()).await?)
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    Ok(till_page(&desk, StatusCode::OK, Report::default()).await?)
 }
 
 /// Redirects a reload of a form's address.

@@ -8,25 +8,20 @@ mod work;
 pub(crate) use work::waited;
 
 use crate::access::{AdministratorForm, NoFields, Seller};
-use crate::page::{DeskFrame, Section, frame};
+use crate::page::{DeskFrame, PageResult, Section};
 use crate::reports::chart::Chart;
 use crate::reports::period::last_days;
 use crate::setup::{self, Checklist};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use alarms::{Alarm, alarms};
 use askama::Template;
-use operations::Operations;
-use shop::Shop;
 use shop::order_reader::listing::DaySales;
 use shop::orders::totals::TotalsRow;
 use shop::system::restore_notice::RestoreNotice;
 use sold_out::SoldOut;
 use text::{Link, Texts};
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 use work::Work;
 
 const CHART_DAYS: i32 = 30;
@@ -34,8 +29,7 @@ const CHART_DAYS: i32 = 30;
 #[derive(Template)]
 #[template(path = "pages/desk/today.html")]
 struct TodayPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     date: String,
     /// The moment to which a restore has taken the shop back, until the notice is dismissed.
     restored_to: Option<String>,
@@ -69,26 +63,22 @@ impl Sales {
     }
 }
 
-pub(super) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    operations: Data<Operations>,
-    request: HttpRequest,
-) -> HttpResponse {
-    let texts = visitor::texts(&request);
+pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
+    let shop = &desk.shop;
+    let texts = desk.texts;
     let settings = shop.settings.current();
     let period = last_days(&settings, CHART_DAYS);
     let (work, sales, sold_out, checklist, unrecognised, till, _) = futures::join!(
-        Work::load(&shop, texts),
+        Work::load(&desk),
         shop.order_reader.daily_sales(period.first, period.last),
-        SoldOut::load(&shop, texts, request.query_string() == "titles=all"),
-        setup::checklist(&shop, texts),
+        SoldOut::load(&desk, desk.request.query_string() == "titles=all"),
+        setup::checklist(&desk),
         shop.stock.unrecognised.list(),
         shop.buying.till.state(),
         // Staff may be looking because a customer could not pay.
         shop.orders.payments.current_status(),
     );
-    let mut alarms = alarms(&shop, &operations, texts, work.as_ref().ok(), checklist.is_some()).await;
+    let mut alarms = alarms(&desk, work.as_ref().ok(), checklist.is_some()).await;
     if work.is_err() || sales.is_err() {
         alarms.push(Alarm::new(texts.desk_today().orders_unavailable()));
     }
@@ -96,7 +86,7 @@ pub(super) async fn show(
         let link = Some(Link::new(crate::scan::unrecognised::PATH, texts.desk_scan().show_aside()));
         alarms.push(Alarm { text: texts.desk_scan().listed_unrecognised(copies), link });
     }
-    let till = till.map(|state| crate::till::Status::new(&shop, texts, &state)).unwrap_or_default();
+    let till = till.map(|state| crate::till::Status::new(&desk, &state)).unwrap_or_default();
     let words = texts.desk_till();
     if till.is_unfinished {
         alarms.push(Alarm {
@@ -111,8 +101,7 @@ pub(super) async fn show(
     let weekday = texts.weekday(period.last);
     let restored_ms = shop.system.restore.as_ref().and_then(RestoreNotice::shown_ms);
     let page = TodayPage {
-        frame: frame(&request, texts.desk().today()),
-        desk: DeskFrame::new(&shop, &session, Section::Today),
+        frame: desk.frame(Section::Today, texts.desk().today()),
         date: format!("{weekday}, {}", texts.day(period.last)),
         restored_to: restored_ms.map(|at_ms| texts.moment(at_ms, settings.zone()).shown),
         alarms,
@@ -125,12 +114,9 @@ pub(super) async fn show(
     private_page(StatusCode::OK, &page)
 }
 
-pub(super) async fn dismiss_restore(
-    shop: Data<Shop>,
-    AdministratorForm(session, _): AdministratorForm<NoFields>,
-) -> Result<HttpResponse, PageRefusal> {
-    if let Some(notice) = &shop.system.restore {
-        notice.dismiss(session.who()).await?;
+pub(super) async fn dismiss_restore(AdministratorForm(desk, _): AdministratorForm<NoFields>) -> PageResult {
+    if let Some(notice) = &desk.shop.system.restore {
+        notice.dismiss(desk.who()).await?;
     }
     Ok(see_other("/desk/today"))
 }

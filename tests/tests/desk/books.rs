@@ -151,3 +151,12 @@ async fn a_cover_is_served_without_its_metadata() {
     let path = page.split('"').find(|text| text.ends_with(".jpeg?of=1")).expect("a cover");
     assert_eq!(service.shop.customer().get(path).await.text, String::from_utf8_lossy(picture));
 }
+
+#[tokio::test]
+async fn a_cover_before_its_token_is_refused() {
+    let service = Service::start_with(small_shop()).await;
+    let picture = include_bytes!("../../../crates/brand/samples/grey.jpg");
+    let token = tests::hidden(&service.desk.opens("/desk/books/1").await.text, "token").expect("a token");
+    let form = with_file(&[("cover", picture), ("token", token.as_bytes())], "cover", "front.jpg");
+    sends_file(&service.desk, "/desk/books/1/cover", form).await.has_status(403);
+}

@@ -1,16 +1,16 @@
 //! The page with the forms of the shop's appearance.
 
-use super::{Editor, Response};
 use actix_web::http::StatusCode;
 use askama::Template;
-use desk::page::{DeskFrame, Section, frame};
+use desk::access::Desk;
+use desk::page::{DeskFrame, PageResult, Section};
 use domain::Problem;
 use settings::appearance::{Accent, Logo, Photo, PublicStatus};
 use settings::{Draft, Setting, SettingsForm};
 use text::Language;
 use text::areas::DeskAppearanceTexts;
 use web::field::Choice;
-use web::page::{Frame, private_page};
+use web::page::private_page;
 
 /// A section of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,8 +75,7 @@ pub(super) struct View {
 #[derive(Template)]
 #[template(path = "pages/desk/appearance.html")]
 struct AppearancePage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     settings_tab: &'static str,
     words: DeskAppearanceTexts,
     view: View,
@@ -139,20 +138,17 @@ impl AppearancePage {
     }
 }
 
-impl Editor<'_> {
-    pub(super) async fn show(&self, status: StatusCode, view: View) -> Response {
-        let (shop, texts) = (self.shop, self.texts());
-        shop.settings.loaded().await.map_err(Problem::from)?;
-        let draft = shop.settings.draft(&view.form);
-        let page = AppearancePage {
-            frame: frame(self.request, texts.desk_appearance().title()),
-            desk: DeskFrame::new(shop, &self.session, Section::Settings),
-            settings_tab: "appearance",
-            words: texts.desk_appearance(),
-            accent: draft.texts[&Setting::Accent].parse().map(Accent).unwrap_or_default(),
-            draft,
-            view,
-        };
-        Ok(private_page(status, &page))
-    }
+pub(super) async fn render(desk: &Desk, status: StatusCode, view: View) -> PageResult {
+    let (shop, texts) = (&desk.shop, desk.texts);
+    shop.settings.loaded().await.map_err(Problem::from)?;
+    let draft = shop.settings.draft(&view.form);
+    let page = AppearancePage {
+        frame: desk.frame(Section::Settings, texts.desk_appearance().title()),
+        settings_tab: "appearance",
+        words: texts.desk_appearance(),
+        accent: draft.texts[&Setting::Accent].parse().map(Accent).unwrap_or_default(),
+        draft,
+        view,
+    };
+    Ok(private_page(status, &page))
 }

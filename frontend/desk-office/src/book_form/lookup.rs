@@ -8,12 +8,12 @@ impl BookForm<'_> {
     /// Returns what the page says about the lookup; `None` if the form needs none.
     pub(super) async fn fill_from_library(&mut self) -> Option<String> {
         let isbn = self.isbn().filter(|_| self.edited.is_none() && self.text("title").is_empty())?;
-        let settings = self.shop.settings.current();
-        let words = self.texts.used_books();
+        let settings = self.desk.shop.settings.current();
+        let words = self.desk.texts.used_books();
         if !settings.looks_up_isbns() {
             return Some(words.lookup_off().into());
         }
-        Some(match self.shop.books.libraries.look_up(isbn, settings.text(Setting::Email)).await {
+        Some(match self.desk.shop.books.libraries.look_up(isbn, settings.text(Setting::Email)).await {
             Lookup::Found(library, record) => {
                 let values = [
                     ("title", record.title),

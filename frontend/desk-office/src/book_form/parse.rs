@@ -33,18 +33,19 @@ impl BookForm<'_> {
     }
 
     fn parse_into(&self, entry: &mut BookEntry, field: BookField, text: &str) -> Result<(), &'static str> {
-        let words = self.texts.desk_books();
+        let texts = self.desk.texts;
+        let words = texts.desk_books();
         let needs_isbn = self.edited.is_none() && self.value(BookField::Sku).is_none_or(str::is_empty);
         let code = Code::read(text);
-        let day = || (!text.is_empty()).then(|| parse_day(text).ok_or(self.texts.desk_supply().no_day())).transpose();
+        let day = || (!text.is_empty()).then(|| parse_day(text).ok_or(texts.desk_supply().no_day())).transpose();
         let mut set = |detail| entry.details.push(detail);
         match field {
             _ if text.is_empty() && is_required(field) => return Err(words.required()),
             BookField::Isbn if text.is_empty() && needs_isbn => return Err(words.no_key()),
-            BookField::Price => entry.price = parse_price(self.texts, &self.shop.currency, text)?,
+            BookField::Price => entry.price = parse_price(texts, &self.desk.shop.currency, text)?,
             BookField::Units => entry.units = text.parse().map_err(|_| words.invalid_count())?,
             BookField::Isbn | BookField::Sku if code.has_other_layout() => {
-                return Err(self.texts.desk_scan().other_layout());
+                return Err(texts.desk_scan().other_layout());
             }
             BookField::Isbn => set(Detail::Isbn(optional(&code.to_string(), words.invalid_isbn())?)),
             BookField::Year => set(Detail::Year(optional(text, words.invalid_year())?.filter(|year| *year != 0))),

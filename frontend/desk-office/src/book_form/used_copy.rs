@@ -1,21 +1,21 @@
 //! "Add a book" for an ISBN that the shop has: its offers, and the short form that adds a used copy.
 
 use super::BookForm;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::Desk;
+use desk::page::{DeskFrame, Notice, Section};
 use document_text::labels::Barcode;
 use domain::{BookField, Condition, Isbn, ItemState, Problem, offers};
 use shop::Shop;
 use shop::books::browse::Book;
-use shop::people::staff_sessions::OperatorSession;
 use std::sync::Arc;
 use text::Texts;
 use web::field::Field;
 use web::form_error::Error;
 use web::form_fields::Fields;
-use web::page::{Frame, cover_href, private_page};
+use web::page::{cover_href, private_page};
 use wire::book::BookEntry;
 
 /// The fields below the grades.
@@ -53,8 +53,7 @@ pub(super) struct StockedIsbn {
 #[derive(Template)]
 #[template(path = "pages/desk/used_copy.html")]
 struct UsedCopyPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     form: &'a BookForm<'a>,
     isbn: Isbn,
@@ -85,9 +84,8 @@ impl StockedIsbn {
 
     pub(super) fn render(
         &self,
+        desk: &Desk,
         form: &BookForm<'_>,
-        request: &HttpRequest,
-        session: &OperatorSession,
         status: StatusCode,
         notice: Option<Notice>,
         errors: &[Error],
@@ -101,11 +99,10 @@ impl StockedIsbn {
             ..form.field(name)
         };
         let is_listed = |book: &&Book| book.id() == original.id || book.state().count() > 0;
-        let grades = grades(form.texts);
+        let grades = grades(form.desk.texts);
         let chosen = form.condition().filter(|condition| grades.iter().any(|grade| grade.condition == *condition));
         let page = UsedCopyPage {
-            frame: frame(request, form.texts.desk_books().new_book()),
-            desk: DeskFrame::new(form.shop, session, Section::Books),
+            frame: desk.frame(Section::Books, form.desk.texts.desk_books().new_book()),
             notice,
             form,
             isbn: self.isbn,
@@ -114,7 +111,7 @@ impl StockedIsbn {
             has_new_book: self.new_book().is_some(),
             grades,
             chosen: chosen.unwrap_or(Condition::Good),
-            fields: Fields::new(form.texts, FIELDS.map(field).into(), errors),
+            fields: Fields::new(form.desk.texts, FIELDS.map(field).into(), errors),
             barcode: Barcode::new(form.text("sku")).unwrap_or_default(),
         };
         private_page(status, &page)
@@ -128,11 +125,11 @@ impl UsedCopyPage<'_> {
     }
 
     fn price(&self, book: &Book) -> String {
-        self.form.texts.money(book.state().cost.value.cents().into(), &self.form.shop.currency)
+        self.form.desk.texts.money(book.state().cost.value.cents().into(), &self.form.desk.shop.currency)
     }
 
     fn details(&self, book: &Book) -> String {
-        let (texts, book) = (self.form.texts, book.state());
+        let (texts, book) = (self.form.desk.texts, book.state());
         let name = if book.sku.value.is_empty() { texts.authors(&book.authors.value) } else { book.sku.value.clone() };
         let place = (!book.shelf().is_empty()).then(|| texts.desk_scan().on_shelf(book.shelf()));
         [name].into_iter().chain(place).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
@@ -146,14 +143,15 @@ impl BookForm<'_> {
         entry: BookEntry,
         stocked: Option<&StockedIsbn>,
     ) -> Result<BookEntry, Vec<Error>> {
+        let texts = self.desk.texts;
         let price = entry.price.to_string();
         let Some(stocked) = stocked.filter(|_| self.text("confirmed") != price) else { return Ok(entry) };
         let usual = stocked.original().cost.value;
-        let shown = self.texts.money(usual.cents().into(), &self.shop.currency);
+        let shown = texts.money(usual.cents().into(), &self.desk.shop.currency);
         let question = match stocked.new_book() {
-            Some(_) if offers::is_far_above_new(entry.price, usual) => self.texts.used_books().far_above_new(shown),
+            Some(_) if offers::is_far_above_new(entry.price, usual) => texts.used_books().far_above_new(shown),
             None if usual < entry.price && usual.differs_tenfold(entry.price) => {
-                self.texts.used_books().far_above_copy(shown)
+                texts.used_books().far_above_copy(shown)
             }
             _ => return Ok(entry),
         };

@@ -2,19 +2,15 @@
 
 use super::refusal;
 use crate::book_list::{self, ListView};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use desk::access::{Administrator, AdministratorForm};
-use desk::page::Notice;
+use desk::page::{Notice, PageResult};
 use domain::{ItemId, Problem};
 use serde::Deserialize;
-use shop::Shop;
 use std::collections::{BTreeMap, BTreeSet};
 use text::Texts;
-use web::failure::PageRefusal;
 use web::page::{see_other, status_of};
-use web::visitor;
 use wire::item::BookSelection;
 
 /// What a form does with its books.
@@ -91,13 +87,9 @@ pub(crate) async fn back(_: Administrator) -> HttpResponse {
     see_other("/desk/books")
 }
 
-pub(crate) async fn change(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, fields): AdministratorForm<BTreeMap<String, String>>,
-) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn change(AdministratorForm(desk, fields): AdministratorForm<BTreeMap<String, String>>) -> PageResult {
+    let texts = desk.texts;
     let form = ArchiveForm(fields);
-    let texts = visitor::texts(&request);
     if form.value("what") == "labels" {
         return Ok(see_other(&format!("/desk/books/labels?books={}", format_ids(form.books()))));
     }
@@ -108,8 +100,7 @@ pub(crate) async fn change(
         let view: ListView = serve::input::parse_pairs(form.value("view").as_bytes())?;
         if form.books().is_empty() {
             let notice = Notice::refusal(texts.desk_books().none_selected());
-            return book_list::render(&shop, &request, &session, view, StatusCode::UNPROCESSABLE_ENTITY, Some(notice))
-                .await;
+            return book_list::render(&desk, view, StatusCode::UNPROCESSABLE_ENTITY, Some(notice)).await;
         }
         return Ok(see_other(&crate::sales::href(&format_ids(form.books()))));
     }
@@ -120,15 +111,15 @@ pub(crate) async fn change(
     let changed = if books.is_empty() {
         Err(Problem::invalid("book", texts.desk_books().none_selected()))
     } else {
-        shop.stock.inventory.set_archived(BookSelection::Ids(books), action.archives(), session.who()).await
+        desk.shop.stock.inventory.set_archived(BookSelection::Ids(books), action.archives(), desk.who()).await
     };
     match (changed, own_page) {
         (Ok(_), Some(id)) => Ok(see_other(&format!("/desk/books/{id}?done={}", action.name()))),
         (Ok(ids), None) => Ok(see_other(&format!("{}&done={}&books={}", view.href(), action.name(), format_ids(ids)))),
-        (Err(problem), Some(id)) => super::refused(&shop, &request, &session, id, problem).await,
+        (Err(problem), Some(id)) => super::refused(&desk, id, problem).await,
         (Err(problem), None) => {
             let notice = Notice::refusal(refusal(texts, &problem));
-            book_list::render(&shop, &request, &session, view, status_of(&problem), Some(notice)).await
+            book_list::render(&desk, view, status_of(&problem), Some(notice)).await
         }
     }
 }

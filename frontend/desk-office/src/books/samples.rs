@@ -3,25 +3,17 @@
 use super::archive::Action;
 use super::refusal;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use serde::Deserialize;
-use serve::input::parse_pairs;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other, status_of};
-use web::visitor;
+use web::page::{private_page, see_other, status_of};
 use wire::item::{BookSelection, SampleCounts};
 
 #[derive(Template)]
 #[template(path = "pages/desk/samples.html")]
 struct SamplesPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     samples: SampleCounts,
 }
@@ -52,49 +44,34 @@ pub(crate) struct SamplesForm {
     what: Action,
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let query: SamplesQuery = parse_pairs(request.query_string().as_bytes())?;
-    let texts = visitor::texts(&request).desk_books();
+pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
+    let query: SamplesQuery = desk.query()?;
+    let texts = desk.texts.desk_books();
     let notice = query.done.map(|action| match action {
         Action::Archive => Notice::done(texts.samples_removed()),
         Action::BringBack => Notice::done(texts.samples_back()),
     });
-    render(&shop, &request, &session, StatusCode::OK, notice).await
+    render(&desk, StatusCode::OK, notice).await
 }
 
-pub(crate) async fn change(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<SamplesForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    match shop.stock.inventory.set_archived(BookSelection::Samples, form.what.archives(), session.who()).await {
+pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<SamplesForm>) -> PageResult {
+    match desk.shop.stock.inventory.set_archived(BookSelection::Samples, form.what.archives(), desk.who()).await {
         Ok(_) => {
-            shop.pages.recount_samples().await;
+            desk.shop.pages.recount_samples().await;
             Ok(see_other(&format!("/desk/books/samples?done={}", form.what.name())))
         }
         Err(problem) => {
-            let notice = Notice::refusal(refusal(visitor::texts(&request), &problem));
-            render(&shop, &request, &session, status_of(&problem), Some(notice)).await
+            let notice = Notice::refusal(refusal(desk.texts, &problem));
+            render(&desk, status_of(&problem), Some(notice)).await
         }
     }
 }
 
-async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    status: StatusCode,
-    notice: Option<Notice>,
-) -> Result<HttpResponse, PageRefusal> {
+async fn render(desk: &Desk, status: StatusCode, notice: Option<Notice>) -> PageResult {
     let page = SamplesPage {
-        frame: frame(request, visitor::texts(request).desk_books().samples()),
-        desk: DeskFrame::new(shop, session, Section::Books),
+        frame: desk.frame(Section::Books, desk.texts.desk_books().samples()),
         notice,
-        samples: shop.stock.inventory.count_samples().await?,
+        samples: desk.shop.stock.inventory.count_samples().await?,
     };
     Ok(private_page(status, &page))
 }

@@ -2,12 +2,12 @@
 
 use crate::book_price::format_price;
 use crate::days_form::{day_fields, day_text, read_days};
+use desk::access::Desk;
 use desk::price::{parse_percent, parse_price};
 use domain::calendar::Date;
 use domain::{Money, topic};
 use pricing::{Benefit, DiscountCode, Scope};
 use serde::Deserialize;
-use shop::Shop;
 use std::num::NonZeroU32;
 use text::Texts;
 use web::field::{Choice, ChoiceGroup, Control, Field};
@@ -116,8 +116,8 @@ impl CodeForm {
         topic.or(page).or(scope.is_empty().then_some(Scope::Everything))
     }
 
-    pub(super) async fn fields(&self, shop: &Shop, texts: Texts) -> Vec<Field> {
-        let words = texts.desk_discounts();
+    pub(super) async fn fields(&self, desk: &Desk) -> Vec<Field> {
+        let words = desk.texts.desk_discounts();
         let field = |name, label, hint: &str, value: &str| Field {
             hint: hint.into(),
             value: value.into(),
@@ -134,22 +134,22 @@ impl CodeForm {
                 .with_control(Control::from_choices(benefits.into(), &self.benefit)),
             field("value", words.value(), words.value_hint(), &self.value).with_control(decimal()),
             field("scope", words.scope(), words.scope_hint(), "")
-                .with_control(Control::Choice(self.scopes(shop, texts).await)),
+                .with_control(Control::Choice(self.scopes(desk).await)),
             Field { is_optional: true, ..field("minimum", words.minimum(), "", &self.minimum).with_control(decimal()) },
         ];
-        fields.extend(day_fields(texts, [&self.first_day, &self.last_day]));
+        fields.extend(day_fields(desk.texts, [&self.first_day, &self.last_day]));
         let uses = field("max_uses", words.max_uses(), words.max_uses_hint(), &self.max_uses);
         fields.push(Field { is_optional: true, ..uses.with_control(Control::Keyboard("numeric")) });
         fields
     }
 
-    async fn scopes(&self, shop: &Shop, texts: Texts) -> Vec<ChoiceGroup> {
-        let words = texts.desk_discounts();
-        let counts = shop.books.browse.topics().await.map(|found| found.value).unwrap_or_default();
+    async fn scopes(&self, desk: &Desk) -> Vec<ChoiceGroup> {
+        let words = desk.texts.desk_discounts();
+        let counts = desk.shop.books.browse.topics().await.map(|found| found.value).unwrap_or_default();
         let paths = topic::with_parents(counts.iter().map(|count| (count.topic.as_str(), count.titles)));
         let topics = paths.into_iter().filter(|(path, _)| !text::desk_topic(path).is_empty());
         let topics: Vec<Scope> = topics.map(|(path, _)| Scope::Topic(path.into())).collect();
-        let site = shop.pages.current();
+        let site = desk.shop.pages.current();
         let pages = site.all().filter(|page| !page.is_deleted() && !page.books.is_empty());
         let pages: Vec<Scope> = pages.map(|page| Scope::Page(page.id.to_string())).collect();
         // A code keeps a scope that has no books any more. Otherwise saving the form would extend it to everything.
@@ -157,8 +157,7 @@ impl CodeForm {
             self.read_scope().filter(|own| *own != Scope::Everything && !topics.contains(own) && !pages.contains(own));
         let group = |label: &str, scopes: Vec<Scope>| {
             let choice = |scope: &Scope| {
-                Choice::new(scope_value(scope), scope_name(shop, texts, scope))
-                    .selected_if(scope_value(scope) == self.scope)
+                Choice::new(scope_value(scope), scope_name(desk, scope)).selected_if(scope_value(scope) == self.scope)
             };
             ChoiceGroup { label: label.into(), country: String::new(), choices: scopes.iter().map(choice).collect() }
         };
@@ -176,15 +175,15 @@ fn scope_value(scope: &Scope) -> String {
     }
 }
 
-pub(super) fn scope_name(shop: &Shop, texts: Texts, scope: &Scope) -> String {
-    let words = texts.desk_discounts();
+pub(super) fn scope_name(desk: &Desk, scope: &Scope) -> String {
+    let words = desk.texts.desk_discounts();
     match scope {
         Scope::Everything => words.everything().into(),
         Scope::Topic(path) => path.clone(),
         Scope::Page(id) => {
-            let site = shop.pages.current();
+            let site = desk.shop.pages.current();
             let page = site.all().find(|page| page.id.to_string() == *id && !page.is_deleted());
-            page.map_or_else(|| words.deleted_page().into(), |page| words.books_on_page(page.title(texts)))
+            page.map_or_else(|| words.deleted_page().into(), |page| words.books_on_page(page.title(desk.texts)))
         }
     }
 }

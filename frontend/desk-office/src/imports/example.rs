@@ -1,17 +1,15 @@
 //! The example of a file with books, as a table on the page and as a download.
 
 use crate::book_price::format_price;
-use actix_web::web::{Bytes, Data};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::HttpResponse;
+use actix_web::web::Bytes;
 use desk::access::Administrator;
 use desk::csv;
 use domain::Money;
 use domain::csv::Dialect;
 use domain::money::has_decimals;
 use futures::stream;
-use shop::Shop;
 use text::Texts;
-use web::visitor;
 
 /// The rows of the example.
 pub(super) struct Example {
@@ -59,11 +57,10 @@ impl Example {
     }
 }
 
-pub(crate) async fn download(_: Administrator, shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let texts = visitor::texts(&request);
+pub(crate) async fn download(Administrator(desk): Administrator) -> HttpResponse {
     // Spreadsheets expect semicolons where numbers have a decimal comma.
-    let dialect = if texts.formats().decimal_separator() == "," { Dialect::Semicolon } else { Dialect::Comma };
-    let Example { header, books } = Example::new(texts, &shop.currency);
+    let dialect = if desk.texts.formats().decimal_separator() == "," { Dialect::Semicolon } else { Dialect::Comma };
+    let Example { header, books } = Example::new(desk.texts, &desk.shop.currency);
     let mut file = dialect.row(header);
     file.extend(books.map(|cells| dialect.row(cells)));
     csv::file("example.csv", stream::once(std::future::ready(Ok(Bytes::from(file)))))

@@ -2,19 +2,15 @@
 
 use super::{back, href, import_page, parse_place};
 use crate::pages;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use desk::access::{AdministratorForm, NoFields};
+use desk::page::PageResult;
 use domain::fold::slug;
 use domain::{Problem, ProblemKind};
-use operations::Operations;
 use own_pages::{PageForm, PageId};
-use shop::Shop;
 use std::collections::BTreeMap;
 use text::Texts;
-use web::failure::PageRefusal;
 use web::page::see_other;
-use web::visitor;
 use wire::import::{CoverProgress, Tag};
 
 /// The state of the covers, in words.
@@ -60,38 +56,35 @@ pub(super) fn describe_tag(texts: Texts, tag: Tag) -> TagRow {
 }
 
 pub(crate) async fn fetch_covers(
-    operations: Data<Operations>,
+    AdministratorForm(desk, _): AdministratorForm<NoFields>,
     place: Path<(String, String)>,
-    request: HttpRequest,
-    AdministratorForm(_, _): AdministratorForm<NoFields>,
-) -> Result<HttpResponse, PageRefusal> {
-    let (catalog, id) = parse_place(&request, &place)?;
-    operations.covers.start(catalog, id).await.map_err(|problem| back(&request, problem))?;
+) -> PageResult {
+    let (catalog, id) = parse_place(&desk, &place)?;
+    desk.operations().covers.start(catalog, id).await.map_err(|problem| back(&desk, problem))?;
     Ok(see_other(&href(catalog, id)))
 }
 
 /// The values of the form are the names of the ticked tags. A tag always leads to the same page, so a repetition adds no second one.
 pub(crate) async fn create_pages(
-    shop: Data<Shop>,
+    AdministratorForm(desk, form): AdministratorForm<BTreeMap<String, String>>,
     place: Path<(String, String)>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<BTreeMap<String, String>>,
-) -> Result<HttpResponse, PageRefusal> {
-    let (texts, (catalog, id)) = (visitor::texts(&request), parse_place(&request, &place)?);
-    let mut tags = shop.books.imports.tags(catalog, id).await.map_err(|problem| back(&request, problem))?;
+) -> PageResult {
+    let (texts, (catalog, id)) = (desk.texts, parse_place(&desk, &place)?);
+    let mut tags = desk.shop.books.imports.tags(catalog, id).await.map_err(|problem| back(&desk, problem))?;
     tags.retain(|tag| form.values().any(|name| *name == tag.name));
     let mut refusal = tags.is_empty().then(|| Problem::missing("tag", texts.desk_imports().no_tag()));
     for Tag { name, books, .. } in tags {
-        let is_picks = shop.pages.current().page(&PageId::picks()).is_some_and(|picks| picks.address == slug(&name));
+        let is_picks =
+            desk.shop.pages.current().page(&PageId::picks()).is_some_and(|picks| picks.address == slug(&name));
         let page = if is_picks { PageId::picks() } else { PageId::from_seed(&format!("tag {}", name.to_lowercase())) };
-        if let Err(error) = pages::create(&shop, &page, &title(&name), books).await {
-            let (status, text) = pages::explain(&shop, texts, error, &PageForm::default()).await?;
+        if let Err(error) = pages::create(&desk.shop, &page, &title(&name), books).await {
+            let (status, text) = pages::explain(&desk, error, &PageForm::default()).await?;
             refusal = Some(Problem::definite(status.as_u16(), ProblemKind::Invalid, format!("{name}: {text}")));
             break;
         }
     }
     Ok(match refusal {
-        Some(problem) => import_page(&shop, &request, &session, (catalog, id), Some(problem)).await,
+        Some(problem) => import_page(&desk, (catalog, id), Some(problem)).await,
         None => see_other("/desk/pages?done=tags"),
     })
 }

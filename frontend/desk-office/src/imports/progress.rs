@@ -7,11 +7,10 @@ use super::questions::{RadioGroup, choices};
 use super::status_text::{Findings, findings, more, percent, remarks, state};
 use crate::books::fields::FIELDS;
 use askama::Template;
+use desk::access::Desk;
 use desk::page::HintedButton;
 use domain::message::ListNote;
 use domain::{BookField, Problem};
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use text::{Fact, Texts};
 use uuid::Uuid;
 use web::field::Choice;
@@ -80,12 +79,9 @@ impl Progress {
     }
 
     /// Asks the catalog for the progress.
-    pub(super) async fn load(
-        shop: &Shop,
-        session: &OperatorSession,
-        texts: Texts,
-        (catalog, id): (&str, Uuid),
-    ) -> Result<(Status, Self), Problem> {
+    pub(super) async fn load(desk: &Desk, (catalog, id): (&str, Uuid)) -> Result<(Status, Self), Problem> {
+        let shop = &desk.shop;
+        let texts = desk.texts;
         let status = shop.books.imports.status(catalog, id).await?;
         let rows = if status.bad > 0 { shop.books.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
         // The columns of an export come with their chosen fields.
@@ -98,14 +94,14 @@ impl Progress {
         let is_imported = status.phase == Phase::Done && !status.options.check_only;
         let preview = status.preview.as_ref().filter(|_| status.is_kept && status.phase == Phase::Done);
         let questions = preview.map_or(&[][..], |preview| &preview.questions);
-        let choices = choices(shop, texts, questions, &status.options.supplier);
+        let choices = choices(desk, questions, &status.options.supplier);
         let brings_nothing = questions.contains(&Question::NoBooks);
         let is_list = !status.options.supplier.is_empty();
         let has_layout = preview.is_some_and(|preview| preview.warnings.contains(&ListNote::Recalled.into()));
         let availability = is_list.then(|| Choice::new(AVAILABILITY, texts.supplier_lists().availability()));
         let progress = Self {
             texts,
-            token: shop.people.staff.gate.form_token(session),
+            token: shop.people.staff.gate.form_token(&desk.session),
             href: href(catalog, id),
             state: state(texts, &status),
             failed: matches!(status.phase, Phase::Stopped(_)),

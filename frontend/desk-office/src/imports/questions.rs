@@ -1,9 +1,9 @@
 //! The questions of a check as a form, and its answers. They change the effect, so the file is checked again with them.
 
 use crate::book_price::tax_class_name;
+use desk::access::Desk;
 use domain::message::Message;
 use domain::waiting::Expectation;
-use shop::Shop;
 use std::collections::BTreeMap;
 use text::Texts;
 use wire::import::{Answers, ColumnSubject, Excerpt, Promise, Question, SameIsbn, Sample, Vocabulary};
@@ -54,9 +54,10 @@ impl Answer {
 }
 
 /// `supplier` is the one whose list the file is.
-pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplier: &str) -> Vec<RadioGroup> {
+pub(super) fn choices(desk: &Desk, questions: &[Question], supplier: &str) -> Vec<RadioGroup> {
+    let texts = desk.texts;
     let (words, lists) = (texts.desk_imports(), texts.supplier_lists());
-    let classes = shop.settings.current().tax_classes();
+    let classes = desk.shop.settings.current().tax_classes();
     let mut choices = Vec::new();
     for (place, question) in questions.iter().enumerate() {
         let choice = |question, details, options: &[(&str, &str)]| RadioGroup {
@@ -109,14 +110,14 @@ pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplie
             })),
             Question::PriceColumn { title, columns } => {
                 let answer = |(name, price): &(String, domain::Money)| {
-                    let price = texts.money(price.cents().into(), &shop.currency);
+                    let price = texts.money(price.cents().into(), &desk.shop.currency);
                     Answer::new(format!("{PRICE}{name}"), lists.price_answer(name, title, price))
                 };
                 let options = columns.iter().map(answer).collect();
                 choices.push(RadioGroup { options, ..choice(lists.price_question().into(), Vec::new(), &[]) });
             }
             Question::Vocabulary { column, samples } => {
-                choices.push(vocabulary_choice(shop, texts, supplier, column, samples));
+                choices.push(vocabulary_choice(desk, supplier, column, samples));
             }
             Question::SilentList(titles) => choices.push(choice(
                 lists.silent_question(*titles),
@@ -156,8 +157,9 @@ fn author_choice(texts: Texts, columns: &[(String, Vec<String>)]) -> RadioGroup 
     }
 }
 
-fn vocabulary_choice(shop: &Shop, texts: Texts, supplier: &str, column: &str, samples: &[Sample]) -> RadioGroup {
-    let (words, settings) = (texts.supplier_lists(), shop.settings.current());
+fn vocabulary_choice(desk: &Desk, supplier: &str, column: &str, samples: &[Sample]) -> RadioGroup {
+    let texts = desk.texts;
+    let (words, settings) = (texts.supplier_lists(), desk.shop.settings.current());
     let soon = settings.supplier(supplier).map(|supplier| Expectation::By(supplier.delivery_day(&settings.now())));
     let promise = |promise| match promise {
         Promise::Soon => texts.wait_date(soon.unwrap_or(Expectation::NoDate)),

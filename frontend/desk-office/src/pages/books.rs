@@ -1,11 +1,11 @@
 //! The books in the editor of a page, and the search for another one.
 
 use actix_web::http::StatusCode;
+use desk::access::Desk;
 use domain::code::Code;
 use domain::{ItemId, Problem, offers};
 use own_pages::Page;
 use session::Seen;
-use shop::Shop;
 use shop::books::browse::Book;
 use std::collections::HashMap;
 use text::Texts;
@@ -48,13 +48,13 @@ impl BookRow {
 }
 
 /// Returns a row for each book of a page, also for one that can't be read, so that its note can be edited.
-pub(super) async fn book_rows(shop: &Shop, texts: Texts, page: &Page) -> Vec<BookRow> {
+pub(super) async fn book_rows(desk: &Desk, page: &Page) -> Vec<BookRow> {
     let items: Vec<ItemId> = page.books.iter().map(|pick| pick.item).collect();
-    let books = shop.books.browse.listed_books(items.clone(), &Seen::default()).await.unwrap_or_default();
+    let books = desk.shop.books.browse.listed_books(items.clone(), &Seen::default()).await.unwrap_or_default();
     let books: HashMap<ItemId, &Book> = books.iter().map(|book| (book.id(), book.as_ref())).collect();
     let row = |id| match books.get(&id) {
-        Some(book) => BookRow::from_book(texts, book),
-        None => BookRow { id, title: texts.unnamed_book(id), details: String::new(), cover: None, warning: None },
+        Some(book) => BookRow::from_book(desk.texts, book),
+        None => BookRow { id, title: desk.texts.unnamed_book(id), details: String::new(), cover: None, warning: None },
     };
     items.into_iter().map(row).collect()
 }
@@ -66,8 +66,8 @@ pub(super) enum Unclear {
 }
 
 /// Returns the one book that a code or some words mean.
-pub(super) async fn find_book(shop: &Shop, texts: Texts, query: &str) -> Result<ItemId, Unclear> {
-    let words = texts.desk_pages();
+pub(super) async fn find_book(desk: &Desk, query: &str) -> Result<ItemId, Unclear> {
+    let words = desk.texts.desk_pages();
     let no_book = || Unclear::Error(StatusCode::UNPROCESSABLE_ENTITY, words.no_book(query));
     let failure = |problem: Problem| match problem.status {
         500.. => Unclear::Error(status_of(&problem), words.no_search().into()),
@@ -76,8 +76,8 @@ pub(super) async fn find_book(shop: &Shop, texts: Texts, query: &str) -> Result<
     if query.is_empty() {
         return Err(Unclear::Error(StatusCode::UNPROCESSABLE_ENTITY, words.no_query().into()));
     }
-    let scanned = shop.books.browse.by_code(query).await.map_err(failure)?.items();
-    let scanned = shop.books.browse.books_by_id(scanned).await.map_err(failure)?;
+    let scanned = desk.shop.books.browse.by_code(query).await.map_err(failure)?.items();
+    let scanned = desk.shop.books.browse.books_by_id(scanned).await.map_err(failure)?;
     if let Some(lead) = offers::lead(scanned.iter().map(|book| book.state()).filter(|book| !book.is_archived())) {
         return Ok(lead.id);
     }
@@ -85,12 +85,12 @@ pub(super) async fn find_book(shop: &Shop, texts: Texts, query: &str) -> Result<
         return Err(no_book());
     }
     let search = SearchRequest { q: query.into(), limit: MAX_CANDIDATES, by_title: true, ..SearchRequest::default() };
-    let found = shop.books.browse.search(search, &Seen::default()).await.map_err(failure)?.value;
+    let found = desk.shop.books.browse.search(search, &Seen::default()).await.map_err(failure)?.value;
     match &found.books[..] {
         [] => Err(no_book()),
         [book] if !found.partial && found.meant.is_none() => Ok(book.id()),
         books => Err(Unclear::Candidates {
-            books: books.iter().map(|book| BookRow::from_book(texts, book)).collect(),
+            books: books.iter().map(|book| BookRow::from_book(desk.texts, book)).collect(),
             has_more: found.next.is_some(),
         }),
     }

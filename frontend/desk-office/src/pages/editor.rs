@@ -1,24 +1,18 @@
 //! `/desk/pages/{id}`: the editor of a page. It is one form, so that no button loses what was typed elsewhere on it.
 
 use super::books::{BookRow, Unclear, book_rows};
-use super::{Response, no_such_page, parse_page_id};
+use super::{no_such_page, parse_page_id};
 use crate::appearance::logo::MAX_MEGABYTES;
-use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
+use actix_web::web::Path;
 use askama::Template;
-use desk::access::Seller;
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{Desk, Seller};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::ItemId;
 use own_pages::{PageDraft, PageField, PageForm, PageId, Site, markdown};
 use serde::{Deserialize, Serialize};
-use serve::input::parse_pairs;
 use settings::appearance::Photo;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
-use text::Texts;
-use web::page::{Frame, private_page, title_of};
-use web::visitor;
+use web::page::{private_page, title_of};
 
 /// What the last form has done.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -62,8 +56,7 @@ pub(super) struct View {
 #[derive(Template)]
 #[template(path = "pages/desk/page.html")]
 struct EditorPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     draft: PageDraft<'a>,
     view: &'a View,
     books: Vec<BookRow>,
@@ -116,23 +109,19 @@ impl EditorPage<'_> {
             (!missing.is_empty()).then(|| words.missing_pages(missing.join(", "))),
             is_unlinked.then(|| words.not_linked().into()),
         ];
-        warnings.into_iter().flatten().filter(|_| self.desk.is_administrator).collect()
+        warnings.into_iter().flatten().filter(|_| self.frame.is_administrator).collect()
     }
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Response {
+pub(crate) async fn show(Seller(desk): Seller, id: Path<String>) -> PageResult {
     let id = parse_page_id(&id)?;
-    let view = view_after(&shop, visitor::texts(&request), parse_pairs(request.query_string().as_bytes())?).await;
-    shop.pages.latest().await?;
-    render(&shop, &request, &session, &id, StatusCode::OK, &view).await
+    let view = view_after(&desk, desk.query()?).await;
+    desk.shop.pages.latest().await?;
+    render(&desk, &id, StatusCode::OK, &view).await
 }
 
-async fn view_after(shop: &Shop, texts: Texts, query: EditorQuery) -> View {
+async fn view_after(desk: &Desk, query: EditorQuery) -> View {
+    let texts = desk.texts;
     let words = texts.desk_pages();
     let done = |text: &str| View { notice: Some(Notice::done(text)), ..View::default() };
     match (query.done, query.book.map(ItemId)) {
@@ -144,12 +133,12 @@ async fn view_after(shop: &Shop, texts: Texts, query: EditorQuery) -> View {
         (Some(Outcome::Restored), _) => done(words.was_restored()),
         (Some(Outcome::Added), None) => View { book_notice: Some(words.books_added().into()), ..View::default() },
         (Some(Outcome::Added), Some(item)) => View {
-            book_notice: Some(words.book_added(title_of(shop, texts, item).await)),
+            book_notice: Some(words.book_added(title_of(&desk.shop, texts, item).await)),
             added: Some(item),
             ..View::default()
         },
         (Some(Outcome::Removed), Some(item)) => View {
-            book_notice: Some(words.book_removed(title_of(shop, texts, item).await)),
+            book_notice: Some(words.book_removed(title_of(&desk.shop, texts, item).await)),
             undo: Some(format!("restore:{item}")),
             ..View::default()
         },
@@ -161,23 +150,15 @@ async fn view_after(shop: &Shop, texts: Texts, query: EditorQuery) -> View {
 }
 
 /// Shows the page as this frontend knows it, so that a form is not lost while the cart tier is down.
-pub(super) async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    id: &PageId,
-    status: StatusCode,
-    view: &View,
-) -> Response {
-    let (site, texts) = (shop.pages.current(), visitor::texts(request));
+pub(super) async fn render(desk: &Desk, id: &PageId, status: StatusCode, view: &View) -> PageResult {
+    let (site, texts) = (desk.shop.pages.current(), desk.texts);
     let page = site.page(id).filter(|page| !page.is_sample).ok_or_else(no_such_page)?;
     let editor = EditorPage {
-        frame: frame(request, page.title(texts)),
-        desk: DeskFrame::new(shop, session, Section::Pages),
+        frame: desk.frame(Section::Pages, page.title(texts)),
         draft: PageDraft { page, form: &view.form },
         view,
         site: &site,
-        books: book_rows(shop, texts, page).await,
+        books: book_rows(desk, page).await,
     };
     Ok(private_page(status, &editor))
 }

@@ -2,31 +2,22 @@
 
 use super::books::{Unclear, find_book};
 use super::editor::{self, EditorQuery, Outcome, View};
-use super::{Response, explain, parse_page_id};
+use super::{explain, parse_page_id};
 use crate::appearance::logo::{self, MAX_MEGABYTES};
 use crate::appearance::stored_photo;
 use crate::books::archive::parse_ids;
-use actix_multipart::Multipart;
-use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
-use actix_web::web::{Bytes, Data, Path};
-use desk::access::{
-    AdministratorForm, AdministratorUpload, SellerForm, check_token, is_administrator, needs_administrator,
-};
-use desk::page::Notice;
-use desk::upload::{MAX_UPLOAD_TIME, read_token};
+use actix_web::web::{Bytes, Path};
+use desk::access::{AdministratorForm, AdministratorUpload, Desk, SellerForm, needs_administrator};
+use desk::page::{Notice, PageResult};
+use desk::upload::Upload;
 use domain::note::Note;
 use domain::{ItemId, Problem, ProblemKind};
-use futures::TryStreamExt as _;
 use own_pages::{Action, MAX_BOOKS, PageField, PageForm, PageId, markdown};
 use session::Seen;
 use settings::appearance::{Logo, Photo, UploadError};
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeMap;
-use text::Texts;
 use web::page::{see_other, status_of};
-use web::visitor;
 
 /// Maximum bytes of the form without its files: a page at its limit, with every byte encoded as three.
 pub(crate) const FORM_BYTES: usize = 1536 * 1024;
@@ -41,9 +32,7 @@ type Fields = BTreeMap<String, String>;
 type Refusal = (StatusCode, String);
 
 struct Submission<'a> {
-    shop: &'a Shop,
-    request: &'a HttpRequest,
-    session: OperatorSession,
+    desk: &'a Desk,
     id: PageId,
     fields: Fields,
     /// The chosen files by the names of their fields; `None` for one that is too large.
@@ -51,55 +40,34 @@ struct Submission<'a> {
 }
 
 /// Saves a form without files. Sellers may send only notes.
-pub(crate) async fn save(
-    shop: Data<Shop>,
-    SellerForm(session, fields): SellerForm<Fields>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Response {
+pub(crate) async fn save(SellerForm(desk, fields): SellerForm<Fields>, id: Path<String>) -> PageResult {
     let is_about_notes =
         |name: &String| name == "baseline" || name.starts_with("note-") || name.starts_with("signature-");
-    if !is_administrator(&shop, &session) && !fields.keys().all(is_about_notes) {
+    if !desk.is_administrator() && !fields.keys().all(is_about_notes) {
         return Err(needs_administrator().into());
     }
     let id = parse_page_id(&id)?;
-    Submission { shop: &shop, request: &request, session, id, fields, files: BTreeMap::new() }.answer().await
+    Submission { desk: &desk, id, fields, files: BTreeMap::new() }.answer().await
 }
 
 /// Saves the form of an administrator, which may have pictures.
-pub(crate) async fn upload(
-    AdministratorUpload(session): AdministratorUpload,
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-    mut form: Multipart,
-) -> Response {
-    check_token(&shop, &session, &read_token(&mut form).await)?;
-    serve::arrives_within(&request, MAX_UPLOAD_TIME);
+pub(crate) async fn upload(AdministratorUpload(desk, form): AdministratorUpload, id: Path<String>) -> PageResult {
     let (id, fields, files) = (parse_page_id(&id)?, Fields::new(), BTreeMap::new());
-    let mut submission = Submission { shop: &shop, request: &request, session, id, fields, files };
+    let mut submission = Submission { desk: &desk, id, fields, files };
     submission.read_parts(form).await?;
     submission.answer().await
 }
 
 /// `/desk/settings/appearance/picks`, the form with which earlier releases changed the staff picks.
-pub(crate) async fn change_picks(
-    shop: Data<Shop>,
-    AdministratorForm(session, sent): AdministratorForm<Fields>,
-    request: HttpRequest,
-) -> Response {
+pub(crate) async fn change_picks(AdministratorForm(desk, sent): AdministratorForm<Fields>) -> PageResult {
     let button = ["remove", "up", "add"].into_iter().find_map(|name| Some(format!("{name}:{}", sent.get(name)?)));
     let query = sent.get("q").cloned().unwrap_or_default();
     let fields = [("do".to_owned(), button.unwrap_or_else(|| "find".into())), ("q".to_owned(), query)].into();
     let (id, files) = (PageId::picks(), BTreeMap::new());
-    Submission { shop: &shop, request: &request, session, id, fields, files }.answer().await
+    Submission { desk: &desk, id, fields, files }.answer().await
 }
 
 impl Submission<'_> {
-    fn texts(&self) -> Texts {
-        visitor::texts(self.request)
-    }
-
     fn text(&self, name: &str) -> &str {
         self.fields.get(name).map_or("", |text| text.trim())
     }
@@ -109,12 +77,12 @@ impl Submission<'_> {
         self.text("do").split_once(':').unwrap_or((self.text("do"), ""))
     }
 
-    async fn read_parts(&mut self, mut form: Multipart) -> Result<(), Problem> {
+    async fn read_parts(&mut self, mut form: Upload) -> Result<(), Problem> {
         let broken = |_| Problem::definite(400, ProblemKind::BrokenForm, "Only part of the form was received.");
         let too_large = || Problem::definite(413, ProblemKind::TooLarge, "The form is too large.");
         let mut room = FORM_BYTES;
         for _ in 0..MAX_FIELDS {
-            let Some(mut part) = form.try_next().await.map_err(broken)? else { return Ok(()) };
+            let Some(mut part) = form.next_field().await.map_err(broken)? else { return Ok(()) };
             let name = part.name().unwrap_or_default().to_owned();
             if [PICTURE_FILE, TEXT_FILE].contains(&name.as_str()) {
                 let file = part.bytes(Logo::MAX_UPLOAD_BYTES).await.ok().transpose().map_err(broken)?;
@@ -150,14 +118,14 @@ impl Submission<'_> {
         form
     }
 
-    async fn answer(self) -> Response {
+    async fn answer(self) -> PageResult {
         let mut view = View { form: self.typed_form(), ..View::default() };
         if let Err((status, text)) = self.add_pictures(&mut view.form).await {
             return self.show_again(status, View { notice: Some(Notice::refusal(text)), ..view }).await;
         }
         let (button, query) = (self.button().0, self.text("q"));
         view.form.action = if button == "find" || button.is_empty() && !query.is_empty() {
-            match find_book(self.shop, self.texts(), query).await {
+            match find_book(self.desk, query).await {
                 Ok(item) => Action::AddBooks(vec![item]),
                 Err(unclear) => {
                     (view.query, view.unclear) = (query.into(), Some(unclear));
@@ -167,10 +135,10 @@ impl Submission<'_> {
         } else {
             self.action().await?
         };
-        match self.shop.pages.save(&self.id, &view.form).await {
+        match self.desk.shop.pages.save(&self.id, &view.form).await {
             Ok(changes_field) => self.record(&view.form.action, changes_field).await,
             Err(error) => {
-                let (status, text) = explain(self.shop, self.texts(), error, &view.form).await?;
+                let (status, text) = explain(self.desk, error, &view.form).await?;
                 return self
                     .show_again(status, View { notice: Some(Notice::refusal(text)), unclear: None, ..view })
                     .await;
@@ -184,8 +152,8 @@ impl Submission<'_> {
         self.show_again(status, View { form: PageForm::default(), ..view }).await
     }
 
-    async fn show_again(&self, status: StatusCode, view: View) -> Response {
-        editor::render(self.shop, self.request, &self.session, &self.id, status, &view).await
+    async fn show_again(&self, status: StatusCode, view: View) -> PageResult {
+        editor::render(self.desk, &self.id, status, &view).await
     }
 
     /// Stores the chosen files, and puts them into the form.
@@ -200,10 +168,10 @@ impl Submission<'_> {
             form.set(PageField::Text, &text);
         }
         match self.button() {
-            ("upload", _) if self.files.is_empty() => return Err(invalid(self.texts().desk_appearance().no_file())),
+            ("upload", _) if self.files.is_empty() => return Err(invalid(self.desk.texts.desk_appearance().no_file())),
             ("picture", "") => form.set(PageField::Picture, ""),
             ("picture", photo) => {
-                let photo = stored_photo(self.shop, self.texts(), photo).await.map_err(invalid)?;
+                let photo = stored_photo(self.desk, photo).await.map_err(invalid)?;
                 form.set(PageField::Picture, &photo.to_string());
             }
             _ => (),
@@ -212,11 +180,11 @@ impl Submission<'_> {
     }
 
     async fn store_file(&self, name: &str) -> Result<Option<Photo>, Refusal> {
-        let texts = self.texts();
+        let texts = self.desk.texts;
         let Some(file) = self.files.get(name).cloned() else { return Ok(None) };
         let file =
             file.ok_or_else(|| (StatusCode::PAYLOAD_TOO_LARGE, texts.desk_appearance().large_file(MAX_MEGABYTES)))?;
-        match self.shop.settings.logos.upload(file, Photo::from_upload).await {
+        match self.desk.shop.settings.logos.upload(file, Photo::from_upload).await {
             Ok(photo) => Ok(Some(photo)),
             Err(UploadError::Picture(error)) => Err((StatusCode::UNPROCESSABLE_ENTITY, logo::explain(texts, error))),
             Err(UploadError::Store(error)) => Err((status_of(&error.into()), texts.desk_pages().not_stored().into())),
@@ -232,7 +200,7 @@ impl Submission<'_> {
             ("delete", _) => Action::Delete,
             ("bring-back", _) => Action::Restore,
             ("add", Ok(item)) => {
-                Action::AddBooks(vec![self.shop.books.browse.book(item, &Seen::default()).await?.value.id()])
+                Action::AddBooks(vec![self.desk.shop.books.browse.book(item, &Seen::default()).await?.value.id()])
             }
             ("add", Err(_)) => Action::AddBooks(parse_ids(value)),
             ("remove", Ok(item)) => Action::RemoveBook(item),
@@ -240,7 +208,7 @@ impl Submission<'_> {
             ("up", Ok(item)) => Action::MoveUp(item),
             ("down", Ok(item)) => Action::MoveDown(item),
             ("top", Ok(item)) => Action::MoveToTop(item),
-            _ => return Err(Problem::invalid("do", self.texts().desk_books().unreadable_form())),
+            _ => return Err(Problem::invalid("do", self.desk.texts.desk_books().unreadable_form())),
         })
     }
 
@@ -254,15 +222,15 @@ impl Submission<'_> {
             _ if changes_field => Note::PageChanged,
             _ => return,
         };
-        let site = self.shop.pages.current();
-        let title = site.page(&self.id).map_or("", |page| page.title(self.texts()));
-        self.shop.changes.record(self.session.who(), note(title.into())).await;
+        let site = self.desk.shop.pages.current();
+        let title = site.page(&self.id).map_or("", |page| page.title(self.desk.texts));
+        self.desk.shop.changes.record(self.desk.who(), note(title.into())).await;
     }
 
     fn next_href(&self, action: &Action) -> String {
         let editor = format!("/desk/pages/{}", self.id);
         let (done, book) = match action {
-            Action::Save if self.button().0 == "preview" => return self.shop.pages.preview_href(&self.id),
+            Action::Save if self.button().0 == "preview" => return self.desk.shop.pages.preview_href(&self.id),
             Action::Delete => return editor,
             Action::MoveUp(item) | Action::MoveDown(item) | Action::MoveToTop(item) | Action::RestoreBook(item) => {
                 return format!("{editor}#book-{item}");

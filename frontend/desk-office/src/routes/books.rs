@@ -1,9 +1,9 @@
 //! The routes of books, discounts, imports and the record of changes.
 
 use crate::{book_form, book_list, books, changes, codes, cover, export, imports, labels, publishers, sales};
-use serve::endpoint::{Endpoint, page_at};
+use desk::endpoint::{DeskEndpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
         page_at("/desk/books").read(book_list::show),
         page_at("/desk/books/archive")

@@ -2,9 +2,9 @@
 
 use crate::appearance::{self, logo};
 use crate::pages::{self, editor, submission};
-use serve::endpoint::{Endpoint, page_at};
+use desk::endpoint::{DeskEndpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
         page_at("/desk/settings/appearance")
             .body_up_to(appearance::FORM_BYTES)

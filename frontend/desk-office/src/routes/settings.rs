@@ -2,7 +2,7 @@
 
 use crate::settings::{self, backups, checklist, guarantee, legal, offsite, test_mail, zip_table};
 use crate::staff::{self, tokens};
-use serve::endpoint::{Endpoint, page_at};
+use desk::endpoint::{DeskEndpoint, page_at};
 
 const LEGAL_TEXTS: [&str; 5] = [
     "/desk/settings/legal/imprint",
@@ -12,7 +12,7 @@ const LEGAL_TEXTS: [&str; 5] = [
     "/desk/settings/legal/withdrawal",
 ];
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     let legal_text = |path| {
         page_at(path)
             .body_up_to(settings::FORM_BYTES)

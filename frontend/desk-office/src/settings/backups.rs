@@ -4,36 +4,33 @@
 mod picture;
 
 use super::offsite::OffsiteSection;
+use actix_web::HttpResponse;
 use actix_web::body::SizedStream;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
-use desk::access::{Administrator, AdministratorEvents, AdministratorForm, role};
+use desk::access::{Administrator, AdministratorEvents, AdministratorForm};
 use desk::backup_warnings::{PATH, warnings};
-use desk::page::{DeskFrame, Section, frame};
+use desk::page::{DeskFrame, PageResult, Section};
 use domain::Problem;
 use domain::note::Note;
 use futures::TryStreamExt as _;
-use operations::Operations;
 use picture::Picture;
 use serde::Deserialize;
 use serve::input::Query;
 use settings::checklist::Mark;
-use shop::Shop;
 use shop::admin::checklist_marks::add_mark;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::headers::NOT_KEPT;
-use web::page::{Frame, private_page, see_other};
+use web::page::{private_page, see_other};
 use web::visitor;
 
 #[derive(Template)]
 #[template(path = "pages/desk/backups.html")]
 struct BackupsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     offsite: OffsiteSection,
     picture: Picture,
     /// Whether copies leave the server by themselves, so that the checklist needs no confirmation.
@@ -57,78 +54,57 @@ pub(crate) struct StartForm {
     key: String,
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    operations: Data<Operations>,
-    Query(query): Query<PageQuery>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn show(Administrator(desk): Administrator, Query(query): Query<PageQuery>) -> PageResult {
     // The page is needed most when parts of the shop are down, so it does without the settings then.
-    let (settings, backups) = futures::join!(shop.settings.loaded(), operations.backups.overview());
-    let has_offsite_copy = operations.offsite.report().is_some_and(|report| report.stored_ms.is_some());
+    let (settings, backups) = futures::join!(desk.shop.settings.loaded(), desk.operations().backups.overview());
+    let has_offsite_copy = desk.operations().offsite.report().is_some_and(|report| report.stored_ms.is_some());
     let page = BackupsPage {
-        frame: frame(&request, texts.desk_backups().title()),
-        desk: DeskFrame::new(&shop, &session, Section::Settings),
-        offsite: OffsiteSection::new(&shop, &operations.offsite, texts),
+        frame: desk.frame(Section::Settings, desk.texts.desk_backups().title()),
+        offsite: OffsiteSection::new(&desk, &desk.operations().offsite),
         is_copied: has_offsite_copy || backups.has_command && backups.copied_ms.is_some(),
-        picture: Picture::new(&shop, &session, texts, backups, query.started.is_some()),
+        picture: Picture::new(&desk, backups, query.started.is_some()),
         is_confirmed: settings.is_ok_and(|settings| settings.checklist_marks().has(Mark::BackedUp)),
     };
     Ok(private_page(StatusCode::OK, &page))
 }
 
-pub(crate) async fn start(
-    operations: Data<Operations>,
-    AdministratorForm(session, form): AdministratorForm<StartForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    operations.backups.request(&form.key).await.map_err(way_back)?;
-    tracing::info!(who = %session.who(), "a backup was requested");
+pub(crate) async fn start(AdministratorForm(desk, form): AdministratorForm<StartForm>) -> PageResult {
+    desk.operations().backups.request(&form.key).await.map_err(way_back)?;
+    tracing::info!(who = %desk.who(), "a backup was requested");
     Ok(see_other(&format!("{PATH}?started=yes")))
 }
 
 /// Updates the page until the running backup has ended.
-pub(crate) async fn events(
-    AdministratorEvents(session): AdministratorEvents,
-    shop: Data<Shop>,
-    operations: Data<Operations>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let Some(place) = shop.people.staff.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
-    let texts = visitor::texts(&request);
+pub(crate) async fn events(AdministratorEvents(desk): AdministratorEvents) -> PageResult {
+    let Some(place) = desk.shop.people.staff.watchers.place(visitor::address(&desk.request)) else {
+        return Ok(no_place());
+    };
     let mut is_over = false;
     Ok(going_on(place, async move || {
-        if is_over || role(&shop, &session).is_none() {
+        if is_over || !desk.is_signed_in() {
             return LiveUpdate::Over;
         }
-        let picture = Picture::new(&shop, &session, texts, operations.backups.overview().await, true);
+        let picture = Picture::new(&desk, desk.operations().backups.overview().await, true);
         is_over = !picture.is_running();
         let name = if is_over { "over" } else { "picture" };
         picture.render().map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event(name, &html)))
     }))
 }
 
-pub(crate) async fn download(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    operations: Data<Operations>,
-    name: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let download = operations.backups.download(&name).await.map_err(|problem| match problem.status {
-        404 => way_back(Problem { detail: visitor::texts(&request).desk_backups().gone().to_owned(), ..problem }),
+pub(crate) async fn download(Administrator(desk): Administrator, name: Path<String>) -> PageResult {
+    let download = desk.operations().backups.download(&name).await.map_err(|problem| match problem.status {
+        404 => way_back(Problem { detail: desk.texts.desk_backups().gone().to_owned(), ..problem }),
         _ => way_back(problem),
     })?;
     let file = download.file.clone();
-    tracing::info!(who = %session.who(), file = file.name, bytes = file.bytes, "a backup is being downloaded");
-    shop.changes.record(session.who(), Note::BackupDownloaded(file.name.clone())).await;
+    tracing::info!(who = %desk.who(), file = file.name, bytes = file.bytes, "a backup is being downloaded");
+    desk.shop.changes.record(desk.who(), Note::BackupDownloaded(file.name.clone())).await;
     let mut sent = 0;
     let parts = download.into_stream().inspect_ok(move |part| {
         sent += part.len() as u64;
         if sent == file.bytes {
-            operations.backups.note_download(&name);
-            let shop = shop.clone();
+            desk.operations().backups.note_download(&name);
+            let shop = desk.shop.clone();
             tokio::spawn(async move { add_mark(&shop, Mark::BackedUp).await });
         }
     });

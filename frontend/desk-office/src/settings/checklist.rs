@@ -2,27 +2,21 @@
 
 use super::store_failure;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, Section, frame};
+use desk::page::{DeskFrame, PageResult, Section};
 use desk::setup::Checklist;
 use domain::Problem;
 use serde::Deserialize;
 use settings::SaveError;
 use settings::checklist::Mark;
-use shop::Shop;
 use shop::admin::checklist_marks::set_mark;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 #[derive(Template)]
 #[template(path = "pages/desk/checklist.html")]
 struct ChecklistPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     checklist: Checklist,
 }
 
@@ -36,33 +30,20 @@ pub(crate) struct MarkForm {
     back: String,
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    shop.settings.loaded().await.map_err(Problem::from)?;
-    let texts = visitor::texts(&request);
-    let (checklist, _) = Checklist::read(&shop, texts).await;
-    let page = ChecklistPage {
-        frame: frame(&request, texts.desk_settings().checklist_title()),
-        desk: DeskFrame::new(&shop, &session, Section::Settings),
-        checklist,
-    };
+pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
+    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let (checklist, _) = Checklist::read(&desk).await;
+    let page =
+        ChecklistPage { frame: desk.frame(Section::Settings, desk.texts.desk_settings().checklist_title()), checklist };
     Ok(private_page(StatusCode::OK, &page))
 }
 
 /// Sets or removes a mark.
-pub(crate) async fn mark(
-    shop: Data<Shop>,
-    AdministratorForm(_, form): AdministratorForm<MarkForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn mark(AdministratorForm(desk, form): AdministratorForm<MarkForm>) -> PageResult {
     let name = form.set.as_deref().or(form.unset.as_deref()).unwrap_or_default();
-    let unknown = || Problem::invalid("set", texts.desk_settings().no_setting(name));
+    let unknown = || Problem::invalid("set", desk.texts.desk_settings().no_setting(name));
     let mark = Mark::named(name).ok_or_else(unknown)?;
-    match set_mark(&shop, mark, form.set.is_some(), texts).await {
+    match set_mark(&desk.shop, mark, form.set.is_some(), desk.texts).await {
         Ok(()) => (),
         Err(SaveError::Refused(_, errors)) => {
             let messages: Vec<String> = errors.into_iter().map(|error| error.message).collect();
@@ -70,7 +51,7 @@ pub(crate) async fn mark(
         }
         Err(SaveError::Store(error)) => {
             let problem = Problem::from(error);
-            let detail = store_failure(&problem, texts).to_owned();
+            let detail = store_failure(&problem, desk.texts).to_owned();
             return Err(Problem { detail, ..problem }.into());
         }
     }

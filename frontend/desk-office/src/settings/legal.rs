@@ -3,22 +3,16 @@
 use super::field::draft_field;
 use super::{Unsaved, save};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use settings::duties::Duty;
 use settings::{Draft, Setting, SettingError, SettingsForm, ShopSettings};
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
-use web::failure::PageRefusal;
 use web::field::{Control, Field};
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 /// A legal text in the list.
 pub(super) struct LegalLink {
@@ -52,8 +46,7 @@ pub(super) fn links(settings: &ShopSettings, texts: Texts) -> Vec<LegalLink> {
 #[derive(Template)]
 #[template(path = "pages/desk/legal_text.html")]
 struct LegalPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     name: &'static str,
     baseline: String,
     field: Field,
@@ -62,23 +55,15 @@ struct LegalPage {
 }
 
 impl LegalPage {
-    fn new(
-        shop: &Shop,
-        request: &HttpRequest,
-        session: &OperatorSession,
-        setting: Setting,
-        (draft, errors): (&Draft, &[SettingError]),
-    ) -> Self {
-        let texts = visitor::texts(request);
-        let field = draft_field(texts, setting, draft, errors);
-        let title = shop.settings.current().page_title(setting, texts);
+    fn new(desk: &Desk, setting: Setting, (draft, errors): (&Draft, &[SettingError])) -> Self {
+        let field = draft_field(desk.texts, setting, draft, errors);
+        let title = desk.shop.settings.current().page_title(setting, desk.texts);
         Self {
-            frame: frame(request, title),
-            desk: DeskFrame::new(shop, session, Section::Settings),
+            frame: desk.frame(Section::Settings, title),
             name: setting.name(),
             baseline: draft.baseline.clone(),
             field: Field { name: "text".into(), label: title, ..field },
-            is_published: shop.settings.current().pages().any(|page| page == setting),
+            is_published: desk.shop.settings.current().pages().any(|page| page == setting),
             notice: None,
         }
     }
@@ -92,40 +77,32 @@ pub(crate) struct LegalForm {
 }
 
 /// Returns the legal text that the address of a request ends with.
-fn find(request: &HttpRequest, texts: Texts) -> Result<Setting, Problem> {
-    let name = request.path().rsplit('/').next().unwrap_or_default();
+fn find(desk: &Desk) -> Result<Setting, Problem> {
+    let name = desk.request.path().rsplit('/').next().unwrap_or_default();
     let setting = Setting::PAGES.into_iter().find(|page| page.name() == name);
-    setting.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchPage, texts.desk_settings().no_setting(name)))
+    setting.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchPage, desk.texts.desk_settings().no_setting(name)))
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let setting = find(&request, texts)?;
-    shop.settings.refresh().await;
-    shop.settings.loaded().await.map_err(Problem::from)?;
-    let draft = shop.settings.draft(&SettingsForm::default());
-    let notice = (request.query_string() == "saved").then(|| Notice::done(texts.desk().saved()));
-    let page = LegalPage::new(&shop, &request, &session, setting, (&draft, &[]));
+pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
+    let setting = find(&desk)?;
+    desk.shop.settings.refresh().await;
+    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let draft = desk.shop.settings.draft(&SettingsForm::default());
+    let notice = (desk.request.query_string() == "saved").then(|| Notice::done(desk.texts.desk().saved()));
+    let page = LegalPage::new(&desk, setting, (&draft, &[]));
     Ok(private_page(StatusCode::OK, &LegalPage { notice, ..page }))
 }
 
 pub(crate) async fn change(
-    shop: Data<Shop>,
-    AdministratorForm(session, LegalForm { baseline, text }): AdministratorForm<LegalForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let setting = find(&request, texts)?;
-    shop.settings.loaded().await.map_err(Problem::from)?;
+    AdministratorForm(desk, LegalForm { baseline, text }): AdministratorForm<LegalForm>,
+) -> PageResult {
+    let setting = find(&desk)?;
+    desk.shop.settings.loaded().await.map_err(Problem::from)?;
     let form = SettingsForm { texts: [(setting, text)].into(), baseline, ..SettingsForm::default() };
-    let Err(Unsaved { status, draft, errors, notice }) = save(&shop, &session, &form, texts).await else {
+    let Err(Unsaved { status, draft, errors, notice }) = save(&desk, &form).await else {
         return Ok(see_other(&format!("/desk/settings/legal/{}?saved", setting.name())));
     };
-    let notice = notice.or_else(|| Some(Notice::refusal(texts.desk_settings().unsaved())));
-    let page = LegalPage::new(&shop, &request, &session, setting, (&draft, &errors));
+    let notice = notice.or_else(|| Some(Notice::refusal(desk.texts.desk_settings().unsaved())));
+    let page = LegalPage::new(&desk, setting, (&draft, &errors));
     Ok(private_page(status, &LegalPage { notice, ..page }))
 }

@@ -8,17 +8,15 @@ mod section;
 pub(super) use section::OffsiteSection;
 
 use super::store_failure;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
+use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::backup_warnings::PATH as BACKUPS_PATH;
-use desk::page::{DeskFrame, Section, frame};
+use desk::page::{DeskFrame, PageResult, Section};
 use domain::Problem;
 use domain::note::Note;
-use operations::Operations;
 use operations::offsite_copy::{
     BucketField, BucketSettings, Cause, KeyPair, RecoveryFile, Setup, Target, TestReport, explain,
 };
@@ -26,16 +24,12 @@ use section::FailureText;
 use serde::{Deserialize, Serialize};
 use settings::checklist::Mark;
 use settings::{SaveError, Setting, SettingsForm};
-use shop::Shop;
 use shop::admin::checklist_marks::set_mark;
-use shop::people::staff_sessions::OperatorSession;
 use std::time::{Duration, Instant};
 use text::Texts;
-use web::failure::PageRefusal;
 use web::field::{Control, Field};
 use web::headers::NOT_KEPT;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 /// How long the last button waits for the first copy. That of a small shop is done by then, and the next page can say so.
 const FIRST_COPY_WAIT: Duration = Duration::from_secs(8);
@@ -44,8 +38,7 @@ const POLL: Duration = Duration::from_millis(200);
 #[derive(Template)]
 #[template(path = "pages/desk/offsite_bucket.html")]
 struct BucketPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     fields: Vec<Field>,
     /// The encrypted [`Entry`].
     entry: String,
@@ -58,8 +51,7 @@ struct BucketPage {
 #[derive(Template)]
 #[template(path = "pages/desk/offsite_recovery.html")]
 struct RecoveryPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     bucket: String,
     entry: String,
     field: Field,
@@ -111,62 +103,29 @@ pub(crate) struct OffsiteForm {
     sure: Option<String>,
 }
 
-/// One request of an administrator.
-struct Visit<'a> {
-    shop: &'a Shop,
-    operations: &'a Operations,
-    session: &'a OperatorSession,
-    request: &'a HttpRequest,
-    texts: Texts,
-}
-
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    operations: Data<Operations>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    shop.settings.loaded().await.map_err(Problem::from)?;
-    if !operations.offsite.is_open_to_desk() && !matches!(operations.offsite.setup(), Setup::Desk(_)) {
+pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
+    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    if !desk.operations().offsite.is_open_to_desk() && !matches!(desk.operations().offsite.setup(), Setup::Desk(_)) {
         return Ok(see_other(BACKUPS_PATH));
     }
-    let visit = Visit {
-        shop: &shop,
-        operations: &operations,
-        session: &session,
-        request: &request,
-        texts: visitor::texts(&request),
-    };
-    Ok(private_page(StatusCode::OK, &visit.first_page()))
+    Ok(private_page(StatusCode::OK, &first_page(&desk)))
 }
 
-pub(crate) async fn change(
-    shop: Data<Shop>,
-    operations: Data<Operations>,
-    AdministratorForm(session, form): AdministratorForm<OffsiteForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    shop.settings.loaded().await.map_err(Problem::from)?;
-    if !operations.offsite.is_open_to_desk() && !matches!(form.button, Button::Stop) {
+pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<OffsiteForm>) -> PageResult {
+    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    if !desk.operations().offsite.is_open_to_desk() && !matches!(form.button, Button::Stop) {
         return Ok(see_other(BACKUPS_PATH));
     }
-    let visit = Visit {
-        shop: &shop,
-        operations: &operations,
-        session: &session,
-        request: &request,
-        texts: visitor::texts(&request),
-    };
     let entry =
-        shop.settings.open_entry(Setting::Offsite, &form.entry).and_then(|json| serde_json::from_str(&json).ok());
-    let words = visit.texts.desk_offsite();
+        desk.shop.settings.open_entry(Setting::Offsite, &form.entry).and_then(|json| serde_json::from_str(&json).ok());
+    let words = desk.texts.desk_offsite();
     Ok(match (form.button, entry) {
-        (Button::Test, entry) => visit.test(&form, entry.unwrap_or_else(Entry::new)).await,
-        (Button::Download, Some(Entry { bucket, keys, is_tested: true })) => visit.download(&bucket, &keys),
-        (Button::Start, Some(Entry { bucket, keys, is_tested: true })) => visit.start(&form, bucket, &keys).await,
-        (Button::Download | Button::Start, _) => visit.refuse(words.start_again()),
-        (Button::Stop, _) if form.sure.is_none() => visit.refuse(words.stop_unconfirmed()),
-        (Button::Stop, _) => visit.stop().await,
+        (Button::Test, entry) => test_bucket(&desk, &form, entry.unwrap_or_else(Entry::new)).await,
+        (Button::Download, Some(Entry { bucket, keys, is_tested: true })) => download(&desk, &bucket, &keys),
+        (Button::Start, Some(Entry { bucket, keys, is_tested: true })) => start(&desk, &form, bucket, &keys).await,
+        (Button::Download | Button::Start, _) => refuse(&desk, words.start_again()),
+        (Button::Stop, _) if form.sure.is_none() => refuse(&desk, words.stop_unconfirmed()),
+        (Button::Stop, _) => stop(&desk).await,
     })
 }
 
@@ -182,152 +141,144 @@ impl OffsiteForm {
     }
 }
 
-impl Visit<'_> {
-    /// Returns step 1, with the present bucket. Its secret has to be entered again: the recovery file would reveal it.
-    fn first_page(&self) -> BucketPage {
-        let setup = self.operations.offsite.setup();
-        let stored = |field| setup.target().map_or("", |target| target.bucket.get(field));
-        BucketPage {
-            frame: frame(self.request, self.texts.desk_offsite().title()),
-            desk: DeskFrame::new(self.shop, self.session, Section::Settings),
-            fields: BucketField::ALL.map(|field| form_field(self.texts, field, stored(field))).into(),
-            entry: self.seal(&Entry::new()),
-            failure: None,
-            is_open: self.operations.offsite.is_open_to_desk(),
-            is_copying: matches!(setup, Setup::Desk(_)),
+/// Returns step 1, with the present bucket. Its secret has to be entered again: the recovery file would reveal it.
+fn first_page(desk: &Desk) -> BucketPage {
+    let setup = desk.operations().offsite.setup();
+    let stored = |field| setup.target().map_or("", |target| target.bucket.get(field));
+    BucketPage {
+        frame: desk.frame(Section::Settings, desk.texts.desk_offsite().title()),
+        fields: BucketField::ALL.map(|field| form_field(desk.texts, field, stored(field))).into(),
+        entry: seal(desk, &Entry::new()),
+        failure: None,
+        is_open: desk.operations().offsite.is_open_to_desk(),
+        is_copying: matches!(setup, Setup::Desk(_)),
+    }
+}
+
+fn second_page(desk: &Desk, bucket: &BucketSettings, entry: String) -> RecoveryPage {
+    let words = desk.texts.desk_offsite();
+    let field = Field::new("code", words.code()).with_control(Control::Keyboard("numeric"));
+    RecoveryPage {
+        frame: desk.frame(Section::Settings, words.title()),
+        bucket: bucket.get(BucketField::Name).to_owned(),
+        entry,
+        field: Field { hint: words.code_hint().into(), ..field },
+        is_copying: desk.operations().offsite.setup().target().is_some(),
+        keeps_deleted_files: false,
+        refusal: None,
+    }
+}
+
+fn refuse(desk: &Desk, reason: &str) -> HttpResponse {
+    let failure = FailureText { title: reason.to_owned(), advice: "", detail: String::new() };
+    private_page(StatusCode::UNPROCESSABLE_ENTITY, &BucketPage { failure: Some(failure), ..first_page(desk) })
+}
+
+/// Tests the bucket, and leads to step 2 if it works.
+async fn test_bucket(desk: &Desk, form: &OffsiteForm, earlier: Entry) -> HttpResponse {
+    let words = desk.texts.desk_offsite();
+    let earlier_secret = earlier.bucket.get(BucketField::Secret);
+    let mut bucket = BucketSettings::default();
+    let mut fields = BucketField::ALL.map(|field| {
+        let mut shown = form_field(desk.texts, field, form.typed(field));
+        let keeps_secret = matches!(field, BucketField::Secret) && form.secret.trim().is_empty();
+        if bucket.set(field, if keeps_secret { earlier_secret } else { form.typed(field) }).is_err() {
+            shown.error = invalid_text(desk.texts, field).into();
         }
-    }
-
-    fn second_page(&self, bucket: &BucketSettings, entry: String) -> RecoveryPage {
-        let words = self.texts.desk_offsite();
-        let field = Field::new("code", words.code()).with_control(Control::Keyboard("numeric"));
-        RecoveryPage {
-            frame: frame(self.request, words.title()),
-            desk: DeskFrame::new(self.shop, self.session, Section::Settings),
-            bucket: bucket.get(BucketField::Name).to_owned(),
-            entry,
-            field: Field { hint: words.code_hint().into(), ..field },
-            is_copying: self.operations.offsite.setup().target().is_some(),
-            keeps_deleted_files: false,
-            refusal: None,
-        }
-    }
-
-    fn refuse(&self, reason: &str) -> HttpResponse {
-        let failure = FailureText { title: reason.to_owned(), advice: "", detail: String::new() };
-        private_page(StatusCode::UNPROCESSABLE_ENTITY, &BucketPage { failure: Some(failure), ..self.first_page() })
-    }
-
-    /// Tests the bucket, and leads to step 2 if it works.
-    async fn test(&self, form: &OffsiteForm, earlier: Entry) -> HttpResponse {
-        let words = self.texts.desk_offsite();
-        let earlier_secret = earlier.bucket.get(BucketField::Secret);
-        let mut bucket = BucketSettings::default();
-        let mut fields = BucketField::ALL.map(|field| {
-            let mut shown = form_field(self.texts, field, form.typed(field));
-            let keeps_secret = matches!(field, BucketField::Secret) && form.secret.trim().is_empty();
-            if bucket.set(field, if keeps_secret { earlier_secret } else { form.typed(field) }).is_err() {
-                shown.error = invalid_text(self.texts, field).into();
+        shown
+    });
+    let mut failure = None;
+    let mut is_key_refused = false;
+    if fields.iter().all(|field| field.error.is_empty()) {
+        let error = match desk.operations().offsite.test(&bucket).await {
+            Ok(TestReport { keeps_deleted_files }) => {
+                let entry = seal(desk, &Entry { bucket: bucket.clone(), keys: earlier.keys, is_tested: true });
+                let page = RecoveryPage { keeps_deleted_files, ..second_page(desk, &bucket, entry) };
+                return private_page(StatusCode::OK, &page);
             }
-            shown
-        });
-        let mut failure = None;
-        let mut is_key_refused = false;
-        if fields.iter().all(|field| field.error.is_empty()) {
-            let error = match self.operations.offsite.test(&bucket).await {
-                Ok(TestReport { keeps_deleted_files }) => {
-                    let entry = self.seal(&Entry { bucket: bucket.clone(), keys: earlier.keys, is_tested: true });
-                    let page = RecoveryPage { keeps_deleted_files, ..self.second_page(&bucket, entry) };
-                    return private_page(StatusCode::OK, &page);
-                }
-                Err(error) => error,
-            };
-            is_key_refused = matches!(error.cause, Cause::WrongKey);
-            let advice = explain(self.texts, error.cause);
-            failure = Some(FailureText { title: words.test_failed().into(), advice, detail: error.detail });
-        }
-        if !bucket.get(BucketField::Secret).is_empty() && !is_key_refused {
-            let [.., secret] = &mut fields;
-            secret.hint = words.secret_kept().into();
-        }
-        let entry = self.seal(&Entry { bucket, keys: earlier.keys, is_tested: false });
-        private_page(
-            StatusCode::UNPROCESSABLE_ENTITY,
-            &BucketPage { fields: fields.into(), entry, failure, ..self.first_page() },
-        )
-    }
-
-    fn download(&self, bucket: &BucketSettings, keys: &KeyPair) -> HttpResponse {
-        HttpResponse::Ok()
-            .insert_header(ContentType::plaintext())
-            .insert_header((CONTENT_DISPOSITION, "attachment; filename=\"recovery.txt\""))
-            .insert_header(NOT_KEPT)
-            .body(self.operations.offsite.recovery_file(bucket, keys))
-    }
-
-    async fn start(&self, form: &OffsiteForm, bucket: BucketSettings, keys: &KeyPair) -> HttpResponse {
-        let mut page = self.second_page(&bucket, form.entry.clone());
-        let code = RecoveryFile::code(&bucket, &keys.public);
-        page.field.value.clone_from(&form.code);
-        if form.code.chars().filter(char::is_ascii_digit).collect::<String>() != code {
-            page.field.error = self.texts.desk_offsite().wrong_code().into();
-            return private_page(StatusCode::UNPROCESSABLE_ENTITY, &page);
-        }
-        let target = Target { bucket, recipients: vec![keys.public.clone()] };
-        let text = serde_json::to_string(&target).expect("texts have a JSON form");
-        let setting = SettingsForm { texts: [(Setting::Offsite, text)].into(), ..SettingsForm::default() };
-        match self.save(&setting).await {
-            Err(refusal) => {
-                return private_page(StatusCode::SERVICE_UNAVAILABLE, &RecoveryPage { refusal: Some(refusal), ..page });
-            }
-            Ok(true) => {
-                // Like a backup, the file keeps its value when this administrator leaves.
-                let note = Note::BackupDownloaded(format!("recovery.txt ({code})"));
-                self.shop.changes.record(self.session.who(), note).await;
-            }
-            Ok(false) => (),
-        }
-        self.operations.offsite.note_recovery_file(&target);
-        let began = Instant::now();
-        let is_waiting = || {
-            self.operations
-                .offsite
-                .report()
-                .is_some_and(|report| report.stored_ms.is_none() && report.failure().is_none())
+            Err(error) => error,
         };
-        while is_waiting() && began.elapsed() < FIRST_COPY_WAIT {
-            tokio::time::sleep(POLL).await;
-        }
-        see_other(BACKUPS_PATH)
+        is_key_refused = matches!(error.cause, Cause::WrongKey);
+        let advice = explain(desk.texts, error.cause);
+        failure = Some(FailureText { title: words.test_failed().into(), advice, detail: error.detail });
     }
+    if !bucket.get(BucketField::Secret).is_empty() && !is_key_refused {
+        let [.., secret] = &mut fields;
+        secret.hint = words.secret_kept().into();
+    }
+    let entry = seal(desk, &Entry { bucket, keys: earlier.keys, is_tested: false });
+    private_page(
+        StatusCode::UNPROCESSABLE_ENTITY,
+        &BucketPage { fields: fields.into(), entry, failure, ..first_page(desk) },
+    )
+}
 
-    async fn stop(&self) -> HttpResponse {
-        match self.save(&SettingsForm { removals: [Setting::Offsite].into(), ..SettingsForm::default() }).await {
-            Err(refusal) => return self.refuse(&refusal),
-            // If this fails, the step can still be taken back on the page of backups.
-            Ok(true) => drop(set_mark(self.shop, Mark::BackedUp, false, self.texts).await),
-            Ok(false) => (),
-        }
-        see_other(BACKUPS_PATH)
-    }
+fn download(desk: &Desk, bucket: &BucketSettings, keys: &KeyPair) -> HttpResponse {
+    HttpResponse::Ok()
+        .insert_header(ContentType::plaintext())
+        .insert_header((CONTENT_DISPOSITION, "attachment; filename=\"recovery.txt\""))
+        .insert_header(NOT_KEPT)
+        .body(desk.operations().offsite.recovery_file(bucket, keys))
+}
 
-    /// Saves the setting, and returns whether it has changed.
-    async fn save(&self, form: &SettingsForm) -> Result<bool, String> {
-        match self.shop.settings.save(form, &self.shop.currency, self.texts).await {
-            Ok(draft) => {
-                self.shop.changes.record_settings(self.session.who(), &draft).await;
-                Ok(draft.changed().next().is_some())
-            }
-            Err(SaveError::Refused(_, errors)) => {
-                Err(errors.into_iter().map(|error| error.message).collect::<Vec<_>>().join(" "))
-            }
-            Err(SaveError::Store(error)) => Err(store_failure(&error.into(), self.texts).to_owned()),
+async fn start(desk: &Desk, form: &OffsiteForm, bucket: BucketSettings, keys: &KeyPair) -> HttpResponse {
+    let mut page = second_page(desk, &bucket, form.entry.clone());
+    let code = RecoveryFile::code(&bucket, &keys.public);
+    page.field.value.clone_from(&form.code);
+    if form.code.chars().filter(char::is_ascii_digit).collect::<String>() != code {
+        page.field.error = desk.texts.desk_offsite().wrong_code().into();
+        return private_page(StatusCode::UNPROCESSABLE_ENTITY, &page);
+    }
+    let target = Target { bucket, recipients: vec![keys.public.clone()] };
+    let text = serde_json::to_string(&target).expect("texts have a JSON form");
+    let setting = SettingsForm { texts: [(Setting::Offsite, text)].into(), ..SettingsForm::default() };
+    match save(desk, &setting).await {
+        Err(refusal) => {
+            return private_page(StatusCode::SERVICE_UNAVAILABLE, &RecoveryPage { refusal: Some(refusal), ..page });
         }
+        Ok(true) => {
+            // Like a backup, the file keeps its value when this administrator leaves.
+            let note = Note::BackupDownloaded(format!("recovery.txt ({code})"));
+            desk.shop.changes.record(desk.who(), note).await;
+        }
+        Ok(false) => (),
     }
+    let offsite = &desk.operations().offsite;
+    offsite.note_recovery_file(&target);
+    let began = Instant::now();
+    let is_waiting = || offsite.report().is_some_and(|report| report.stored_ms.is_none() && report.failure().is_none());
+    while is_waiting() && began.elapsed() < FIRST_COPY_WAIT {
+        tokio::time::sleep(POLL).await;
+    }
+    see_other(BACKUPS_PATH)
+}
 
-    fn seal(&self, entry: &Entry) -> String {
-        self.shop.settings.seal_entry(Setting::Offsite, &serde_json::to_string(entry).expect("texts have a JSON form"))
+async fn stop(desk: &Desk) -> HttpResponse {
+    match save(desk, &SettingsForm { removals: [Setting::Offsite].into(), ..SettingsForm::default() }).await {
+        Err(refusal) => return refuse(desk, &refusal),
+        // If this fails, the step can still be taken back on the page of backups.
+        Ok(true) => drop(set_mark(&desk.shop, Mark::BackedUp, false, desk.texts).await),
+        Ok(false) => (),
     }
+    see_other(BACKUPS_PATH)
+}
+
+/// Saves the setting, and returns whether it has changed.
+async fn save(desk: &Desk, form: &SettingsForm) -> Result<bool, String> {
+    match desk.shop.settings.save(form, &desk.shop.currency, desk.texts).await {
+        Ok(draft) => {
+            desk.shop.changes.record_settings(desk.who(), &draft).await;
+            Ok(draft.changed().next().is_some())
+        }
+        Err(SaveError::Refused(_, errors)) => {
+            Err(errors.into_iter().map(|error| error.message).collect::<Vec<_>>().join(" "))
+        }
+        Err(SaveError::Store(error)) => Err(store_failure(&error.into(), desk.texts).to_owned()),
+    }
+}
+
+fn seal(desk: &Desk, entry: &Entry) -> String {
+    desk.shop.settings.seal_entry(Setting::Offsite, &serde_json::to_string(entry).expect("texts have a JSON form"))
 }
 
 fn form_field(texts: Texts, field: BucketField, value: &str) -> Field {

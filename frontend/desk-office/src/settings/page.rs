@@ -12,10 +12,11 @@ use super::stripe::StripeView;
 use super::submission::{Action, INVOICE_QUESTION, RATE_QUESTIONED, Submission, removal_name, ticks_name};
 use super::table::TableView;
 use crate::book_price::missing_rate;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::access::Desk;
+use desk::page::{DeskFrame, Notice, Section};
 use settings::accepted_payments::STAFF;
 use settings::discounts::{FIXED_PRICE_CHOICES, usual_cap};
 use settings::duties::Duty;
@@ -28,13 +29,11 @@ use settings::{
 use shop::Shop;
 use shop::admin::currency_lock::CurrencyLock;
 use shop::orders::payment_provider::Status;
-use shop::people::staff_sessions::OperatorSession;
 use std::num::NonZeroU16;
 use std::time::Duration;
 use text::{Language, Link, Texts};
 use web::field::{Choice, ChoiceGroup, Control, Field, ungrouped};
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 /// Time for which the page waits to learn whether the currency is fixed. Saving checks it again.
 const LOCK_TIMEOUT: Duration = Duration::from_secs(1);
@@ -86,8 +85,7 @@ impl Entries {
 #[derive(Template)]
 #[template(path = "pages/desk/settings.html")]
 pub(super) struct SettingsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     baseline: String,
     /// Whether all sections are one form.
     is_joint: bool,
@@ -121,13 +119,11 @@ struct SectionView {
 }
 
 impl SettingsPage {
-    pub(super) async fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, entries: &Entries) -> Self {
-        let texts = visitor::texts(request);
-        let lock = tokio::time::timeout(LOCK_TIMEOUT, CurrencyLock::find(shop));
-        let (lock, status) = futures::join!(lock, shop.orders.payments.current_status());
+    pub(super) async fn new(desk: &Desk, entries: &Entries) -> Self {
+        let lock = tokio::time::timeout(LOCK_TIMEOUT, CurrencyLock::find(&desk.shop));
+        let (lock, status) = futures::join!(lock, desk.shop.orders.payments.current_status());
         let lock = lock.ok().and_then(Result::ok).flatten();
-        let sections =
-            SettingsSection::ALL.map(|section| SectionView::new(section, shop, entries, lock, &status, texts));
+        let sections = SettingsSection::ALL.map(|section| SectionView::new(desk, section, entries, lock, &status));
         let sent = entries.submission.section;
         let has_foreign_errors =
             sections.iter().any(|view| Some(view.section) != sent && !view.invalid_fields().is_empty());
@@ -138,17 +134,16 @@ impl SettingsPage {
             let settings = entries.errors.iter().map(|error| (error.setting, error.message.as_str()));
             let settings = settings.chain(entries.draft.conflicts.iter().map(|setting| (*setting, "")));
             let line = |(setting, message): (Setting, &str)| {
-                Link::new("#main", format!("{}: {message}", setting.label(texts)))
+                Link::new("#main", format!("{}: {message}", setting.label(desk.texts)))
             };
             invalid_fields.extend(settings.map(line));
         }
         Self {
-            frame: frame(request, texts.desk().settings()),
-            desk: DeskFrame::new(shop, session, Section::Settings),
+            frame: desk.frame(Section::Settings, desk.texts.desk().settings()),
             baseline: entries.draft.baseline.clone(),
             is_joint: has_foreign_errors || entries.submission.is_joint || (sent.is_none() && has_entries),
             sections: sections.into(),
-            legal_texts: legal::links(&shop.settings.current(), texts),
+            legal_texts: legal::links(&desk.shop.settings.current(), desk.texts),
             invalid_fields,
             has_conflicts: !entries.draft.conflicts.is_empty(),
             notice: None,
@@ -171,13 +166,13 @@ impl SettingsPage {
 
 impl SectionView {
     fn new(
+        desk: &Desk,
         section: SettingsSection,
-        shop: &Shop,
         entries: &Entries,
         lock: Option<CurrencyLock>,
         status: &Status,
-        texts: Texts,
     ) -> Self {
+        let texts = desk.texts;
         let is_only_test = entries.submission.action == Action::TestKey && entries.draft.changed().next().is_none();
         let mut view = Self {
             section,
@@ -195,10 +190,10 @@ impl SectionView {
             notice: None,
         };
         let half = |setting| entries.field(texts, setting).with_class("half");
-        let has_duty = |duty| shop.settings.current().has_duty(duty);
+        let has_duty = |duty| desk.shop.settings.current().has_duty(duty);
         match section {
             SettingsSection::Shop => {
-                (view.fields, view.hidden) = shop_fields::fields(shop, entries, lock, texts);
+                (view.fields, view.hidden) = shop_fields::fields(desk, entries, lock);
                 view.fields.extend(has_duty(Duty::Register).then(|| entries.field(texts, Setting::Register)));
             }
             SettingsSection::Delivery => {
@@ -206,12 +201,12 @@ impl SectionView {
                     view.fields = vec![half(Setting::DeliveryDays), half(Setting::DeliveryDaysAbroad)];
                 }
                 view.fields.extend(invoice_question(entries, texts));
-                view.add_table(Table::Delivery, shop, entries, texts);
+                view.add_table(desk, Table::Delivery, entries);
             }
-            SettingsSection::Suppliers => view.add_table(Table::Suppliers, shop, entries, texts),
-            SettingsSection::Tax => view.add_tax(shop, entries, texts),
+            SettingsSection::Suppliers => view.add_table(desk, Table::Suppliers, entries),
+            SettingsSection::Tax => view.add_tax(desk, entries),
             SettingsSection::Payment => {
-                let stripe = StripeView::new(shop, entries, status, texts);
+                let stripe = StripeView::new(desk, entries, status);
                 view.hidden.extend(stripe.has_key.then(|| (ONLINE_TICKS.to_owned(), String::new())));
                 view.payments = Some(PaymentsView::new(entries, stripe, texts));
                 let words = texts.desk_settings();
@@ -230,9 +225,9 @@ impl SectionView {
             SettingsSection::Orders => view.fields = order_fields(entries, texts),
             SettingsSection::Mail => {
                 view.fields = mail_fields(entries, texts);
-                view.add_table(Table::Mails, shop, entries, texts);
-                if shop.settings.current().sender().is_some() {
-                    view.alarms = shop.mailer.alarms(texts);
+                view.add_table(desk, Table::Mails, entries);
+                if desk.shop.settings.current().sender().is_some() {
+                    view.alarms = desk.shop.mailer.alarms(texts);
                 }
             }
             // They have fields here only if a program has sent them, so that its texts are not lost.
@@ -251,10 +246,11 @@ impl SectionView {
         view
     }
 
-    fn add_tax(&mut self, shop: &Shop, entries: &Entries, texts: Texts) {
-        let settings = shop.settings.current();
+    fn add_tax(&mut self, desk: &Desk, entries: &Entries) {
+        let texts = desk.texts;
+        let settings = desk.shop.settings.current();
         self.fields = vec![tax_mode(entries, texts), entries.field(texts, Setting::TaxNumber).with_class("half")];
-        self.add_table(Table::Tax, shop, entries, texts);
+        self.add_table(desk, Table::Tax, entries);
         self.hidden.extend(entries.submission.has_questioned_rate.then(|| (RATE_QUESTIONED.to_owned(), String::new())));
         self.alarms.extend(entries.proposed_rates().map(|_| texts.desk_settings().proposed_rates().into()));
         self.zip_table_link = settings.is_american().then(|| match settings.pricing.zip_rates.0.len() {
@@ -264,10 +260,10 @@ impl SectionView {
         self.alarms.extend(settings.tax_classes().iter().filter_map(|class| missing_rate(&settings, texts, class)));
     }
 
-    fn add_table(&mut self, table: Table, shop: &Shop, entries: &Entries, texts: Texts) {
-        self.table = TableView::new(table, entries, &shop.settings.current(), &shop.currency, texts);
+    fn add_table(&mut self, desk: &Desk, table: Table, entries: &Entries) {
+        self.table = TableView::new(table, entries, &desk.shop.settings.current(), &desk.shop.currency, desk.texts);
         if self.table.is_none() {
-            let text = entries.field(texts, table.setting());
+            let text = entries.field(desk.texts, table.setting());
             self.fields.push(Field { id: format!("{}-text", text.id), ..text });
         }
     }

@@ -3,23 +3,23 @@
 use super::choices;
 use super::page::Entries;
 use super::submission::code_of;
+use desk::access::Desk;
 use domain::address::{AddressPart, region_code};
 use domain::customer::Country;
 use settings::Setting;
 use settings::address::{AddressFields, format_of};
 use settings::proposals::default_country;
-use shop::Shop;
 use shop::admin::currency_lock::CurrencyLock;
 use text::Texts;
 use web::field::{Control, Field};
 
 /// Returns the fields, and the names and values of the hidden ones.
 pub(super) fn fields(
-    shop: &Shop,
+    desk: &Desk,
     entries: &Entries,
     lock: Option<CurrencyLock>,
-    texts: Texts,
 ) -> (Vec<Field>, Vec<(String, String)>) {
+    let texts = desk.texts;
     let field = |setting| entries.field(texts, setting).with_class("third");
     let stored_country = &entries.draft.stored[&Setting::Country];
     let is_new = stored_country.is_empty();
@@ -40,22 +40,24 @@ pub(super) fn fields(
     zone.control = Control::Choice(choices::select(choices::time_zones(no_zone), &zone.value));
 
     let mut fields = vec![field(Setting::Name), field(Setting::Email), field(Setting::Phone)];
-    fields.extend([country_field, zone, currency(shop, entries, lock, texts)]);
+    fields.extend([country_field, zone, currency(desk, entries, lock)]);
     fields.extend(address(entries.field(texts, Setting::Address), country, code, texts));
     fields.extend([region, entries.field(texts, Setting::Hours), entries.field(texts, Setting::Notice)]);
     let hidden = vec![
         ("country.shown".to_owned(), stored_country.clone()),
-        ("currency.shown".to_owned(), code_of(&shop.currency).to_owned()),
+        ("currency.shown".to_owned(), code_of(&desk.shop.currency).to_owned()),
     ];
     (fields, hidden)
 }
 
 /// Returns the field of the currency, which shows the one in force.
-fn currency(shop: &Shop, entries: &Entries, lock: Option<CurrencyLock>, texts: Texts) -> Field {
+fn currency(desk: &Desk, entries: &Entries, lock: Option<CurrencyLock>) -> Field {
+    let texts = desk.texts;
     let words = texts.desk_settings();
-    let is_open = lock.is_none() && !shop.currency.is_chosen() && entries.draft.stored[&Setting::Country].is_empty();
+    let is_open =
+        lock.is_none() && !desk.shop.currency.is_chosen() && entries.draft.stored[&Setting::Country].is_empty();
     let sent = entries.submission.form.texts.get(&Setting::Currency).filter(|_| lock.is_none());
-    let value = sent.map_or(if is_open { "" } else { code_of(&shop.currency) }, String::as_str);
+    let value = sent.map_or(if is_open { "" } else { code_of(&desk.shop.currency) }, String::as_str);
     let list = choices::shop_currencies(texts, is_open.then_some(words.as_in_country()));
     let field = entries.field(texts, Setting::Currency).with_class("third");
     let hint = lock.map_or(words.currency_hint(), |lock| lock.text(texts));

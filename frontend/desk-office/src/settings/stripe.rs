@@ -4,11 +4,11 @@ use super::choices;
 use super::page::Entries;
 use super::stripe_key::{self, UNSAVED_KEY};
 use super::submission::CURRENCY_CODE;
+use desk::access::Desk;
 use payments::Failure;
 use payments::stripe::is_test_key;
 use settings::Setting;
 use settings::stripe_key::{can_mean, is_unclear_currency};
-use shop::Shop;
 use shop::orders::payment_provider::Status;
 use text::Texts;
 use web::field::{Control, Field};
@@ -34,11 +34,12 @@ pub(super) struct StripeBadge {
 }
 
 impl StripeView {
-    pub(super) fn new(shop: &Shop, entries: &Entries, status: &Status, texts: Texts) -> Self {
+    pub(super) fn new(desk: &Desk, entries: &Entries, status: &Status) -> Self {
+        let texts = desk.texts;
         let words = texts.desk_stripe();
         let saved = Some(entries.draft.stored[&Setting::StripeKey].as_str()).filter(|key| !key.is_empty());
         let mut key = entries.field(texts, Setting::StripeKey);
-        let currency = is_unclear_currency(&shop.currency).then(|| currency_field(shop, entries, &mut key, texts));
+        let currency = is_unclear_currency(&desk.shop.currency).then(|| currency_field(desk, entries, &mut key));
         let is_conflict = entries.draft.conflicts.contains(&Setting::StripeKey);
         // A key that can't be saved is dropped, or it would stop the next form too.
         let unsaved = entries.submission.form.secret(Setting::StripeKey);
@@ -55,12 +56,12 @@ impl StripeView {
         let removal = saved.map(|_| entries.removal(Setting::StripeKey, words.remove_key()));
 
         let is_test = saved.is_some_and(is_test_key);
-        let is_simulated = shop.orders.payments.is_simulated();
+        let is_simulated = desk.shop.orders.payments.is_simulated();
         let (state, alarm) = match status {
             Status::Off => (StripeBadge { label: words.not_set_up(), tone: "" }, None),
             Status::Ready if currency.is_some() => (
                 StripeBadge { label: words.unclear_currency(), tone: "bad" },
-                Some(words.needs_currency(&**shop.currency)),
+                Some(words.needs_currency(&**desk.shop.currency)),
             ),
             Status::Ready if is_simulated => (StripeBadge { label: words.simulation(), tone: "wait" }, None),
             Status::Ready => (StripeBadge { label: words.connected(), tone: "good" }, None),
@@ -79,7 +80,8 @@ impl StripeView {
             warning: is_test.then_some(if is_simulated { words.simulation_warning() } else { words.test_warning() }),
             has_key: saved.is_some(),
             fields: std::iter::once(key).chain(removal).chain(currency).collect(),
-            unsaved_key: unsaved.map(|unsaved| (UNSAVED_KEY, shop.settings.seal_entry(Setting::StripeKey, &unsaved))),
+            unsaved_key: unsaved
+                .map(|unsaved| (UNSAVED_KEY, desk.shop.settings.seal_entry(Setting::StripeKey, &unsaved))),
         }
     }
 }
@@ -95,9 +97,10 @@ const fn failure_label(failure: &Failure, texts: Texts) -> &'static str {
 }
 
 /// Returns the list of the currencies that the shop's sign can mean. It takes the error about them from the field of the key.
-fn currency_field(shop: &Shop, entries: &Entries, key: &mut Field, texts: Texts) -> Field {
+fn currency_field(desk: &Desk, entries: &Entries, key: &mut Field) -> Field {
+    let texts = desk.texts;
     let words = texts.desk_stripe();
-    let sign: &str = &shop.currency;
+    let sign: &str = &desk.shop.currency;
     let mut list = choices::shop_currencies(texts, Some(texts.addresses().choose()));
     for group in &mut list {
         group.choices.retain(|choice| choice.value.is_empty() || can_mean(sign, &choice.value));

@@ -1,12 +1,12 @@
 //! Tests a key of Stripe, and decides whether the shop can change to it. `settings::stripe_key` has the rules that need no I/O.
 
+use desk::access::Desk;
 use desk::page::Notice;
 use domain::Problem;
 use payments::Failure;
 use payments::stripe::is_test_key;
 use settings::stripe_key::form_error;
 use settings::{Setting, SettingError, SettingsForm};
-use shop::Shop;
 use text::Texts;
 
 /// The hidden field with a key that is entered, but not saved. Stripe shows a live key only once, so a form that comes back keeps
@@ -33,18 +33,19 @@ pub(super) fn explain(failure: &Failure, texts: Texts) -> String {
 }
 
 /// Tests the key in a form, or else the saved one. The errors are those of a key that the form is not to keep.
-pub(super) async fn check(shop: &Shop, form: &SettingsForm, texts: Texts) -> (Notice, Vec<SettingError>) {
+pub(super) async fn check(desk: &Desk, form: &SettingsForm) -> (Notice, Vec<SettingError>) {
+    let texts = desk.texts;
     let words = texts.desk_stripe();
     let typed = form.secret(Setting::StripeKey);
-    let settings = shop.settings.current();
+    let settings = desk.shop.settings.current();
     let Some(key) = typed.as_deref().or_else(|| settings.stripe_key()) else {
         return (Notice::refusal(words.nothing_to_check()), Vec::new());
     };
-    if let Some(message) = unusable(shop, key, texts) {
+    if let Some(message) = unusable(desk, key) {
         return (Notice::refusal(words.not_checked()), vec![key_error(message)]);
     }
     let name = describe(key, texts);
-    match shop.orders.payments.test_key(key).await {
+    match desk.shop.orders.payments.test_key(key).await {
         Ok(()) => (Notice::done(words.check_passed(name)), Vec::new()),
         Err(failure @ Failure::BadKey(_)) if typed.is_some() => {
             (Notice::refusal(words.check_failed(name)), vec![key_error(explain(&failure, texts))])
@@ -59,34 +60,34 @@ pub(super) async fn check(shop: &Shop, form: &SettingsForm, texts: Texts) -> (No
 ///
 /// # Errors
 /// 503 if the open payments can't be read.
-pub(super) async fn obstacle(shop: &Shop, form: &SettingsForm, texts: Texts) -> Result<Option<SettingError>, Problem> {
+pub(super) async fn obstacle(desk: &Desk, form: &SettingsForm) -> Result<Option<SettingError>, Problem> {
     let key = form.secret(Setting::StripeKey);
     if key.is_none() && !form.removals.contains(&Setting::StripeKey) {
         return Ok(None);
     }
-    if let Some(message) = key.as_deref().and_then(|key| unusable(shop, key, texts)) {
+    if let Some(message) = key.as_deref().and_then(|key| unusable(desk, key)) {
         return Ok(Some(key_error(message)));
     }
     // Another frontend may have changed the key a moment ago.
-    shop.settings.refresh().await;
-    if shop.settings.current().stripe_key() == key.as_deref() {
+    desk.shop.settings.refresh().await;
+    if desk.shop.settings.current().stripe_key() == key.as_deref() {
         return Ok(None);
     }
     if let Some(key) = &key
-        && shop.orders.payments.would_break_with(key).await
+        && desk.shop.orders.payments.would_break_with(key).await
     {
-        let words = texts.desk_stripe();
+        let words = desk.texts.desk_stripe();
         return Ok(Some(key_error(format!("{} {}", words.saved_key_stays(), words.bad_key()))));
     }
-    let order = shop.orders.online_payments.payment_stranded_by(key.as_deref()).await?;
-    Ok(order.map(|number| key_error(texts.desk_stripe().stranded(number))))
+    let order = desk.shop.orders.online_payments.payment_stranded_by(key.as_deref()).await?;
+    Ok(order.map(|number| key_error(desk.texts.desk_stripe().stranded(number))))
 }
 
 /// Returns why this shop would never send a text to its provider.
-fn unusable(shop: &Shop, key: &str, texts: Texts) -> Option<String> {
-    let is_live_in_simulation = shop.orders.payments.is_simulated() && !is_test_key(key);
-    let simulation_error = is_live_in_simulation.then(|| texts.desk_stripe().live_in_simulation());
-    form_error(key, texts).or(simulation_error).map(str::to_owned)
+fn unusable(desk: &Desk, key: &str) -> Option<String> {
+    let is_live_in_simulation = desk.shop.orders.payments.is_simulated() && !is_test_key(key);
+    let simulation_error = is_live_in_simulation.then(|| desk.texts.desk_stripe().live_in_simulation());
+    form_error(key, desk.texts).or(simulation_error).map(str::to_owned)
 }
 
 const fn key_error(message: String) -> SettingError {

@@ -5,6 +5,7 @@
 
 use super::payments::{self, KeyState};
 use super::stripe_key::UNSAVED_KEY;
+use desk::access::Desk;
 use domain::Problem;
 use domain::customer::Country;
 use domain::money::{currency_code, shop_currency};
@@ -73,12 +74,8 @@ pub(super) struct Submission {
 
 impl Submission {
     /// Reads the fields of a form for a shop with these settings. Fails for a field that is no setting.
-    pub(super) fn read(
-        mut fields: Fields,
-        shop: &Shop,
-        settings: &ShopSettings,
-        texts: Texts,
-    ) -> Result<Self, Problem> {
+    pub(super) fn read(desk: &Desk, mut fields: Fields, settings: &ShopSettings) -> Result<Self, Problem> {
+        let (shop, texts) = (&desk.shop, desk.texts);
         let currency: &str = &shop.currency;
         let section = fields.remove("section");
         let mut submission = Self {

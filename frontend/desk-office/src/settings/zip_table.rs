@@ -4,41 +4,30 @@
 
 use super::zip_file::{self, COLUMNS};
 use super::{Unsaved, save};
-use actix_multipart::Multipart;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm, AdministratorUpload, check_token};
-use desk::page::{DeskFrame, Notice, Section, frame};
-use desk::upload::{TableUpload, read_token};
+use desk::access::{Administrator, AdministratorForm, AdministratorUpload, Desk};
+use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk::upload::TableUpload;
 use domain::Problem;
 use domain::address::regions;
 use domain::customer::Country;
 use pricing::{Destination, ZipRates};
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use settings::zip_table::MAX_CODES;
 use settings::{Setting, SettingsForm, ShopSettings};
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeSet;
 use text::{Fact, Texts};
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 pub(crate) const PATH: &str = "/desk/settings/zip-rates";
 /// Maximum bad rows that the page lists.
 const MAX_FAULTS: usize = 50;
 
-type Response = Result<HttpResponse, PageRefusal>;
-
 #[derive(Template)]
 #[template(path = "pages/desk/zip_table.html")]
 struct ZipTablePage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     faults: Vec<String>,
     /// The summary of the table in force; empty if there is none.
@@ -50,15 +39,14 @@ struct ZipTablePage {
 }
 
 impl ZipTablePage {
-    fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, notice: Option<Notice>) -> Self {
-        let texts = visitor::texts(request);
-        let settings = shop.settings.current();
+    fn new(desk: &Desk, notice: Option<Notice>) -> Self {
+        let settings = desk.shop.settings.current();
         Self {
-            frame: frame(request, texts.zip_tax().title()),
-            desk: DeskFrame::new(shop, session, Section::Settings),
-            notice: notice.or_else(|| settings.has_lost_zip_table().then(|| Notice::refusal(texts.zip_tax().lost()))),
+            frame: desk.frame(Section::Settings, desk.texts.zip_tax().title()),
+            notice: notice
+                .or_else(|| settings.has_lost_zip_table().then(|| Notice::refusal(desk.texts.zip_tax().lost()))),
             faults: Vec::new(),
-            current: summary(&settings, &settings.pricing.zip_rates, texts),
+            current: summary(&settings, &settings.pricing.zip_rates, desk.texts),
             preview: None,
             previous: None,
         }
@@ -97,28 +85,22 @@ struct PageQuery {
     previous: Option<String>,
 }
 
-pub(crate) async fn show(Administrator(session): Administrator, shop: Data<Shop>, request: HttpRequest) -> Response {
-    shop.settings.refresh().await;
-    shop.settings.loaded().await.map_err(Problem::from)?;
-    let PageQuery { previous } = parse_pairs(request.query_string().as_bytes())?;
-    let notice = previous.as_ref().map(|_| Notice::done(visitor::texts(&request).zip_tax().saved()));
-    Ok(private_page(StatusCode::OK, &ZipTablePage { previous, ..ZipTablePage::new(&shop, &request, &session, notice) }))
+pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
+    desk.shop.settings.refresh().await;
+    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let PageQuery { previous } = desk.query()?;
+    let notice = previous.as_ref().map(|_| Notice::done(desk.texts.zip_tax().saved()));
+    Ok(private_page(StatusCode::OK, &ZipTablePage { previous, ..ZipTablePage::new(&desk, notice) }))
 }
 
 /// Stores a file whose rows are all valid, and shows its summary.
-pub(crate) async fn upload(
-    AdministratorUpload(session): AdministratorUpload,
-    shop: Data<Shop>,
-    request: HttpRequest,
-    mut form: Multipart,
-) -> Response {
-    check_token(&shop, &session, &read_token(&mut form).await)?;
-    let texts = visitor::texts(&request);
+pub(crate) async fn upload(AdministratorUpload(desk, mut form): AdministratorUpload) -> PageResult {
+    let texts = desk.texts;
     let words = texts.zip_tax();
-    let refusal = |message| ZipTablePage::new(&shop, &request, &session, Some(Notice::refusal(message)));
+    let refusal = |message| ZipTablePage::new(&desk, Some(Notice::refusal(message)));
     let upload =
         TableUpload { columns: COLUMNS, max_rows: MAX_CODES, no_header: words.no_header(), no_rows: words.no_rows() };
-    let rates = match upload.read(&mut form, &request, texts).await.map(|rows| zip_file::read(&rows, texts)) {
+    let rates = match upload.read(&mut form).await.map(|rows| zip_file::read(&rows, texts)) {
         Ok(Ok(rates)) => rates,
         Ok(Err(faults)) => {
             let listed = faults.iter().take(MAX_FAULTS).map(|(line, fault)| texts.parcels().in_row(line, fault));
@@ -129,20 +111,20 @@ pub(crate) async fn upload(
         }
         Err((status, message)) => return Ok(private_page(status, &refusal(message))),
     };
-    shop.settings.refresh().await;
-    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.shop.settings.refresh().await;
+    let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
     let rates = zip_file::merge(&settings.pricing.zip_rates, rates);
     if rates.0.len() > MAX_CODES {
         let message = texts.parcels().long_file(texts.number(MAX_CODES as u64));
         return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &refusal(message)));
     }
-    let name = shop.settings.zip_tables.store(&rates).await.map_err(Problem::from)?;
+    let name = desk.shop.settings.zip_tables.store(&rates).await.map_err(Problem::from)?;
     let mut facts = summary(&settings, &rates, texts);
     let codes: BTreeSet<u32> = rates.0.keys().map(|area| area.code).collect();
     let dropped = settings.pricing.zip_rates.0.keys().filter(|area| !codes.contains(&area.code)).count();
     facts.extend((dropped > 0).then(|| Fact { label: words.dropped(), value: texts.number(dropped as u64) }));
     let preview = Some((name, facts));
-    Ok(private_page(StatusCode::OK, &ZipTablePage { preview, ..ZipTablePage::new(&shop, &request, &session, None) }))
+    Ok(private_page(StatusCode::OK, &ZipTablePage { preview, ..ZipTablePage::new(&desk, None) }))
 }
 
 #[derive(Deserialize)]
@@ -154,17 +136,17 @@ pub(crate) struct TableChoice {
 
 /// Puts a stored table in force, or none.
 pub(crate) async fn choose(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, TableChoice { table }): AdministratorForm<TableChoice>,
-) -> Response {
-    let texts = visitor::texts(&request);
-    let page = |notice| ZipTablePage::new(&shop, &request, &session, notice);
-    if !table.is_empty() && shop.settings.zip_tables.load(&table).await.map_err(Problem::from)?.is_none() {
-        return Ok(private_page(StatusCode::CONFLICT, &page(Some(Notice::refusal(texts.zip_tax().unknown_table())))));
+    AdministratorForm(desk, TableChoice { table }): AdministratorForm<TableChoice>,
+) -> PageResult {
+    let page = |notice| ZipTablePage::new(&desk, notice);
+    if !table.is_empty() && desk.shop.settings.zip_tables.load(&table).await.map_err(Problem::from)?.is_none() {
+        return Ok(private_page(
+            StatusCode::CONFLICT,
+            &page(Some(Notice::refusal(desk.texts.zip_tax().unknown_table()))),
+        ));
     }
     let form = SettingsForm { texts: [(Setting::ZipTable, table)].into(), ..SettingsForm::default() };
-    match save(&shop, &session, &form, texts).await {
+    match save(&desk, &form).await {
         Ok(draft) => Ok(see_other(&format!("{PATH}?previous={}", draft.stored[&Setting::ZipTable]))),
         Err(Unsaved { status, errors, notice, .. }) => {
             let error = errors.into_iter().next().map(|error| Notice::refusal(error.message));

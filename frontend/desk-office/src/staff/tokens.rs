@@ -1,28 +1,21 @@
 //! `/desk/tokens`: creates and revokes API tokens.
 
 use super::SaveError;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, Section, frame};
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{DeskFrame, PageResult, Section};
 use desk::sign_in::{FormError, parse_name};
 use serde::Deserialize;
-use shop::Shop;
 use shop::people::accounts::tokens::{self, ApiToken, MAX_NAME_LENGTH, MAX_TOKENS, TokenRole};
-use shop::people::staff_sessions::OperatorSession;
-use text::Texts;
 use uuid::Uuid;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 #[derive(Template)]
 #[template(path = "pages/desk/tokens.html")]
 struct TokensPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     tokens: Vec<ApiToken>,
     form: &'a TokenForm,
     /// The token that this request has created.
@@ -37,11 +30,10 @@ struct CreatedToken<'a> {
 }
 
 impl<'a> TokensPage<'a> {
-    fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, form: &'a TokenForm) -> Self {
+    fn new(desk: &Desk, form: &'a TokenForm) -> Self {
         Self {
-            frame: frame(request, visitor::texts(request).desk_access().tokens()),
-            desk: DeskFrame::new(shop, session, Section::Settings),
-            tokens: tokens::all(shop),
+            frame: desk.frame(Section::Settings, desk.texts.desk_access().tokens()),
+            tokens: tokens::all(&desk.shop),
             form,
             created: None,
             done: None,
@@ -69,44 +61,32 @@ impl TokenForm {
     }
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> HttpResponse {
-    shop.settings.refresh().await;
-    let done = (request.query_string() == "revoked").then(|| visitor::texts(&request).desk_access().token_revoked());
-    private_page(
-        StatusCode::OK,
-        &TokensPage { done, ..TokensPage::new(&shop, &request, &session, &TokenForm::default()) },
-    )
+pub(crate) async fn show(Administrator(desk): Administrator) -> HttpResponse {
+    desk.shop.settings.refresh().await;
+    let done = (desk.request.query_string() == "revoked").then(|| desk.texts.desk_access().token_revoked());
+    private_page(StatusCode::OK, &TokensPage { done, ..TokensPage::new(&desk, &TokenForm::default()) })
 }
 
 /// Creates or revokes a token. A new secret is in the response itself, because it is stored nowhere.
-pub(crate) async fn change(
-    shop: Data<Shop>,
-    AdministratorForm(session, form): AdministratorForm<TokenForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<TokenForm>) -> PageResult {
     if let Some(id) = form.revoke {
-        tokens::revoke(&shop, id, session.who()).await?;
-        tracing::info!(operator = session.name(), who = %session.who(), %id, "an API token was revoked");
+        tokens::revoke(&desk.shop, id, desk.who()).await?;
+        tracing::info!(operator = desk.session.name(), who = %desk.who(), %id, "an API token was revoked");
         return Ok(see_other("/desk/tokens?revoked"));
     }
-    Ok(match create(&shop, visitor::texts(&request), &session, &form).await {
+    Ok(match create(&desk, &form).await {
         Ok(secret) => {
-            tracing::info!(operator = session.name(), who = %session.who(), name = form.name, "an API token was created");
+            tracing::info!(operator = desk.session.name(), who = %desk.who(), name = form.name, "an API token was created");
             let created = Some(CreatedToken { name: form.name.trim(), secret });
             let empty = TokenForm::default();
-            private_page(StatusCode::OK, &TokensPage { created, ..TokensPage::new(&shop, &request, &session, &empty) })
+            private_page(StatusCode::OK, &TokensPage { created, ..TokensPage::new(&desk, &empty) })
         }
-        Err(SaveError(status, error)) => {
-            private_page(status, &TokensPage { error, ..TokensPage::new(&shop, &request, &session, &form) })
-        }
+        Err(SaveError(status, error)) => private_page(status, &TokensPage { error, ..TokensPage::new(&desk, &form) }),
     })
 }
 
-async fn create(shop: &Shop, texts: Texts, session: &OperatorSession, form: &TokenForm) -> Result<String, SaveError> {
+async fn create(desk: &Desk, form: &TokenForm) -> Result<String, SaveError> {
+    let (shop, texts) = (&desk.shop, desk.texts);
     let name = parse_name(texts, &form.name, MAX_NAME_LENGTH)?;
     shop.settings.refresh().await;
     let others = tokens::all(shop);
@@ -117,6 +97,6 @@ async fn create(shop: &Shop, texts: Texts, session: &OperatorSession, form: &Tok
     if others.len() >= MAX_TOKENS {
         return Err(FormError::new("", texts.desk_access().too_many_tokens(MAX_TOKENS)).into());
     }
-    let secret = tokens::create(shop, name, form.role(), session.who()).await;
+    let secret = tokens::create(shop, name, form.role(), desk.who()).await;
     secret.map_err(|problem| SaveError::from_problem(texts, &problem))
 }

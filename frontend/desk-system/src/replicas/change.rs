@@ -10,29 +10,25 @@ use crate::plan::{
     Act, Plan, answers, cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, recount_advice,
     retired_already,
 };
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::{Notice, Section, frame};
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{Notice, PageResult, Section};
 use domain::note::Note;
-use domain::{ItemId, OperatorName, Problem, ProblemKind};
+use domain::{ItemId, Problem, ProblemKind};
 use serde::Deserialize;
-use shop::people::staff_sessions::OperatorSession;
 use text::areas::DeskPlanTexts;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other, status_of};
-use web::visitor;
+use web::page::{private_page, see_other, status_of};
 use wire::cart::LayoutDiff;
 use wire::retirement::{Done, MAX_NAMED_BOOKS};
 
 #[derive(Template)]
 #[template(path = "pages/desk/change.html")]
 struct ChangePage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     name: ReplicaName,
     heading: String,
     /// The address of the form.
@@ -105,16 +101,16 @@ fn difference(act: Act, name: &str, host: String) -> LayoutDiff<'_> {
 
 /// Returns the consequences of the change, and the change to the layout of the cart tier, if any.
 async fn plan<'a>(
-    texts: DeskPlanTexts,
+    desk: &Desk,
     system: &System,
     name: &'a ReplicaName,
     direction: Direction,
-    by: &OperatorName,
 ) -> Result<(Plan, LayoutDiff<'a>), Problem> {
+    let texts = desk.texts.desk_plans();
     if (name.tier(), direction) == (Tier::Catalog, Direction::Out) {
         // A catalog that is no longer in `env.cfg` may also have left units. The call takes a moment, so the replicas are asked
         // after it.
-        let planned = system.clients.catalogs.retire(name.as_str(), true, by).await;
+        let planned = system.clients.catalogs.retire(name.as_str(), true, desk.who()).await;
         let (catalogs, orders) =
             futures::join!(load_statuses(system, Tier::Catalog), load_statuses(system, Tier::Order));
         return Ok((leaving_catalog(texts, name.as_str(), &catalogs, &orders, &planned), LayoutDiff::default()));
@@ -140,23 +136,15 @@ async fn plan<'a>(
     }
 }
 
-fn page(
-    system: &System,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    name: &ReplicaName,
-    direction: Direction,
-    plan: Plan,
-) -> ChangePage {
-    let texts = visitor::texts(request).desk_plans();
+fn page(desk: &Desk, name: &ReplicaName, direction: Direction, plan: Plan) -> ChangePage {
+    let texts = desk.texts.desk_plans();
     let heading = match (direction, name.tier()) {
         (Direction::In, _) => texts.join_heading(name),
         (Direction::Out, Tier::Catalog) => texts.retire_heading(name),
         (Direction::Out, _) => texts.leave_heading(name),
     };
     ChangePage {
-        frame: frame(request, &heading),
-        desk: DeskFrame::new(&system.shop, session, Section::System),
+        frame: desk.frame(Section::System, &heading),
         action: format!("/desk/replicas/{name}/{}", direction.word()),
         name: name.clone(),
         heading,
@@ -166,70 +154,58 @@ fn page(
     }
 }
 
-async fn show(
-    system: &System,
-    session: &OperatorSession,
-    name: &str,
-    direction: Direction,
-    request: &HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(request).desk_plans();
-    let name = named(request, name)?;
-    let (plan, _) = plan(texts, system, &name, direction, session.who()).await?;
-    Ok(private_page(StatusCode::OK, &page(system, request, session, &name, direction, plan)))
+async fn show(desk: &Desk, system: &System, name: &str, direction: Direction) -> PageResult {
+    let name = named(desk, name)?;
+    let (plan, _) = plan(desk, system, &name, direction).await?;
+    Ok(private_page(StatusCode::OK, &page(desk, &name, direction, plan)))
 }
 
 pub(crate) async fn show_leave(
-    Administrator(session): Administrator,
+    Administrator(desk): Administrator,
     system: Data<System>,
     name: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    show(&system, &session, &name, Direction::Out, &request).await
+) -> PageResult {
+    show(&desk, &system, &name, Direction::Out).await
 }
 
 pub(crate) async fn show_join(
-    Administrator(session): Administrator,
+    Administrator(desk): Administrator,
     system: Data<System>,
     name: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    show(&system, &session, &name, Direction::In, &request).await
+) -> PageResult {
+    show(&desk, &system, &name, Direction::In).await
 }
 
 pub(crate) async fn leave(
+    AdministratorForm(desk, form): AdministratorForm<ReplicaChangeForm>,
     system: Data<System>,
     name: Path<String>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<ReplicaChangeForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    change(&system, &session, &name, Direction::Out, &request, &form).await
+) -> PageResult {
+    change(&desk, &system, &name, Direction::Out, &form).await
 }
 
 pub(crate) async fn join(
+    AdministratorForm(desk, form): AdministratorForm<ReplicaChangeForm>,
     system: Data<System>,
     name: Path<String>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<ReplicaChangeForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    change(&system, &session, &name, Direction::In, &request, &form).await
+) -> PageResult {
+    change(&desk, &system, &name, Direction::In, &form).await
 }
 
 /// Makes the confirmed change, unless the state of the shop now requires another one.
 async fn change(
+    desk: &Desk,
     system: &System,
-    session: &OperatorSession,
     name: &str,
     direction: Direction,
-    request: &HttpRequest,
     form: &ReplicaChangeForm,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(request).desk_plans();
-    let name = named(request, name)?;
+) -> PageResult {
+    let texts = desk.texts.desk_plans();
+    let name = named(desk, name)?;
     let act: Act = form.act.parse().map_err(|error: domain::NotValid| Problem::invalid("do", format!("{error}.")))?;
-    let (plan, difference) = plan(texts, system, &name, direction, session.who()).await?;
+    let (plan, difference) = plan(desk, system, &name, direction).await?;
     let refuse = |plan: Plan, status, text: String| {
-        let page = page(system, request, session, &name, direction, plan);
+        let page = page(desk, &name, direction, plan);
         Ok(private_page(status, &ChangePage { notice: Some(Notice { text, refused: true }), ..page }))
     };
     if plan.allowed() != Some(act) {
@@ -240,8 +216,8 @@ async fn change(
         return refuse(plan, StatusCode::UNPROCESSABLE_ENTITY, text);
     }
     let done = match act {
-        Act::Retire => retire(system, request, session, &name, form).await,
-        Act::Remove | Act::GiveUp | Act::Add => lay_out(system, session, &name, act, &difference).await,
+        Act::Retire => retire(desk, system, &name, form).await,
+        Act::Remove | Act::GiveUp | Act::Add => lay_out(desk, system, &name, act, &difference).await,
     };
     match done {
         Ok(answer) => Ok(answer),
@@ -251,21 +227,20 @@ async fn change(
 
 /// Makes one call of a retirement, and shows the result so far.
 async fn retire(
+    desk: &Desk,
     system: &System,
-    request: &HttpRequest,
-    session: &OperatorSession,
     name: &ReplicaName,
     form: &ReplicaChangeForm,
 ) -> Result<HttpResponse, Problem> {
-    let (taker, done) = system.clients.catalogs.retire(name.as_str(), false, session.who()).await?;
+    let (taker, done) = system.clients.catalogs.retire(name.as_str(), false, desk.who()).await?;
     let done = form.so_far().and(done);
-    let texts = visitor::texts(request).desk_plans();
-    tracing::info!(operator = session.name(), who = %session.who(), %name, %taker, ?done, "a catalog was retired at the desk");
+    let texts = desk.texts.desk_plans();
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), %name, %taker, ?done, "a catalog was retired at the desk");
     let runs = load_statuses(system, Tier::Catalog)
         .await
         .iter()
         .any(|status| status.name() == name.as_str() && answers(status));
-    let page = page(system, request, session, name, Direction::Out, retired_already(texts, name.as_str(), runs));
+    let page = page(desk, name, Direction::Out, retired_already(texts, name.as_str(), runs));
     let text = taken_over(texts, &taker, &done);
     let so_far = done.unfinished.then_some(done);
     Ok(private_page(StatusCode::OK, &ChangePage { notice: Some(Notice { text, refused: false }), so_far, ..page }))
@@ -284,20 +259,20 @@ fn taken_over(texts: DeskPlanTexts, taker: &str, done: &Done) -> String {
 
 /// Changes the layout of the cart tier, and adds a note to the record of changes.
 async fn lay_out(
+    desk: &Desk,
     system: &System,
-    session: &OperatorSession,
     name: &ReplicaName,
     act: Act,
     difference: &LayoutDiff<'_>,
 ) -> Result<HttpResponse, Problem> {
     let epoch = system.clients.objects.lay_out(difference).await?.epoch();
-    tracing::info!(operator = session.name(), who = %session.who(), %name, %act, %epoch, "the layout of the carts was changed at the desk");
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), %name, %act, %epoch, "the layout of the carts was changed at the desk");
     let note = match act {
         Act::Add => Note::CartAdded,
         Act::GiveUp => Note::CartGivenUp,
         Act::Remove | Act::Retire => Note::CartLeaving,
     };
-    system.shop.changes.record(session.who(), note(epoch.to_string(), name.to_string())).await;
+    desk.shop.changes.record(desk.who(), note(epoch.to_string(), name.to_string())).await;
     Ok(see_other(&format!("/desk/replicas/{name}?done={act}")))
 }
 

@@ -2,11 +2,10 @@
 
 use super::PATH;
 use super::wording::{self, CardState, FormRefusal, read_amount};
-use crate::access::{Seller, SellerForm};
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
 use domain::balance::history::{CardHistory, Movement};
 use domain::balance::{BalanceChange, Card, DrawId, Purpose};
@@ -14,23 +13,17 @@ use domain::gift_card::CardCode;
 use domain::{IdempotencyKey, OrderNumber, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::clock;
-use serve::input::parse_pairs;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
+use text::Link;
 use text::formats::Moment;
-use text::{Link, Texts};
 use uuid::Uuid;
-use web::failure::PageRefusal;
 use web::gift_card::PrintedCard;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 #[derive(Template)]
 #[template(path = "pages/desk/gift_card.html")]
 #[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
 struct CardPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     is_frozen: bool,
     href: String,
@@ -72,7 +65,8 @@ struct RefundForm {
 }
 
 impl HistoryRow {
-    fn new(shop: &Shop, texts: Texts, card: &CardHistory, Movement { entry, cents, balance }: Movement<'_>) -> Self {
+    fn new(desk: &Desk, card: &CardHistory, Movement { entry, cents, balance }: Movement<'_>) -> Self {
+        let texts = desk.texts;
         let words = texts.desk_gift_cards();
         let what = match entry.change {
             BalanceChange::Open(card) => wording::origin(texts, card.origin),
@@ -94,16 +88,16 @@ impl HistoryRow {
             Some(RefundForm {
                 draw: draw.0,
                 before: totals.returned,
-                amount: texts.typed_amount(totals.kept(), &shop.currency),
+                amount: texts.typed_amount(totals.kept(), &desk.shop.currency),
             })
         });
         Self {
-            when: texts.moment(entry.at_ms, shop.settings.current().zone()),
+            when: texts.moment(entry.at_ms, desk.shop.settings.current().zone()),
             what,
             order,
             by: entry.by.to_string(),
-            amount: if cents == 0 { String::new() } else { texts.signed_money(cents, &shop.currency) },
-            balance: texts.money(balance.remaining_cents(), &shop.currency),
+            amount: if cents == 0 { String::new() } else { texts.signed_money(cents, &desk.shop.currency) },
+            balance: texts.money(balance.remaining_cents(), &desk.shop.currency),
             refund,
         }
     }
@@ -142,26 +136,19 @@ struct CardQuery {
 }
 
 /// A card that exists, as a member of staff sees it.
-struct CardVisit<'a> {
-    shop: &'a Shop,
-    request: &'a HttpRequest,
-    session: &'a OperatorSession,
+struct CardView<'a> {
+    desk: &'a Desk,
     history: CardHistory,
     card: Card,
     query: CardQuery,
 }
 
-impl<'a> CardVisit<'a> {
-    async fn load(
-        shop: &'a Shop,
-        request: &'a HttpRequest,
-        session: &'a OperatorSession,
-        id: &str,
-    ) -> Result<Self, Problem> {
+impl<'a> CardView<'a> {
+    async fn load(desk: &'a Desk, id: &str) -> Result<Self, Problem> {
         let unknown = || Problem::definite(404, ProblemKind::NoSuchGiftCard, "There is no such gift card.");
-        let history = shop.gift_cards.history(id.parse().map_err(|_| unknown())?).await?.ok_or_else(unknown)?;
+        let history = desk.shop.gift_cards.history(id.parse().map_err(|_| unknown())?).await?.ok_or_else(unknown)?;
         let card = history.balance.card().ok_or_else(unknown)?;
-        Ok(Self { shop, request, session, history, card, query: parse_pairs(request.query_string().as_bytes())? })
+        Ok(Self { desk, history, card, query: desk.query()? })
     }
 
     fn href(&self) -> String {
@@ -170,14 +157,14 @@ impl<'a> CardVisit<'a> {
 
     /// The code, if this member of staff has issued the card with the key in the address.
     fn issued_code(&self) -> Option<CardCode> {
-        let keys = &self.shop.gift_cards.keys;
-        let code = keys.counter_code(self.session.who(), &IdempotencyKey::fresh(self.query.key?));
+        let keys = &self.desk.shop.gift_cards.keys;
+        let code = keys.counter_code(self.desk.who(), &IdempotencyKey::fresh(self.query.key?));
         Some(code).filter(|code| keys.card_id(code) == self.history.id && !self.history.is_revoked())
     }
 
-    fn notice(&self, texts: Texts) -> Option<String> {
-        let words = texts.desk_gift_cards();
-        let money = |cents| texts.money(cents, &self.shop.currency);
+    fn notice(&self) -> Option<String> {
+        let words = self.desk.texts.desk_gift_cards();
+        let money = |cents| self.desk.texts.money(cents, &self.desk.shop.currency);
         let is_blocked = self.history.balance.is_blocked;
         let Some(done) = self.query.done else {
             return self.issued_code().map(|_| words.was_issued(money(self.card.cents)));
@@ -195,8 +182,8 @@ impl<'a> CardVisit<'a> {
     }
 
     fn page(&self) -> CardPage {
-        let Self { shop, history, card, .. } = self;
-        let texts = visitor::texts(self.request);
+        let Self { desk, history, card, .. } = self;
+        let (shop, texts) = (&desk.shop, desk.texts);
         let (balance, code) = (history.balance, self.issued_code());
         let title = texts.gift_cards().card_ending(card.ending);
         let last_day = balance.expires_ms().map(|end_ms| shop.settings.current().zone().day(end_ms.saturating_sub(1)));
@@ -210,9 +197,8 @@ impl<'a> CardVisit<'a> {
             None => card.order.filter(|_| is_spendable).map(|_| format!("{}/print", self.href())),
         };
         CardPage {
-            frame: frame(self.request, &title),
-            desk: DeskFrame::new(shop, self.session, Section::GiftCards),
-            notice: self.notice(texts).map(Notice::done),
+            frame: desk.frame(Section::GiftCards, &title),
+            notice: self.notice().map(Notice::done),
             is_frozen: shop.gift_cards.is_frozen(),
             href: self.href(),
             title,
@@ -227,16 +213,16 @@ impl<'a> CardVisit<'a> {
             is_blocked: balance.is_blocked,
             is_revoked: history.is_revoked(),
             is_revocable: is_spendable && balance.used == 0 && card.order.is_none(),
-            rows: history.movements().into_iter().rev().map(|one| HistoryRow::new(shop, texts, history, one)).collect(),
+            rows: history.movements().into_iter().rev().map(|one| HistoryRow::new(desk, history, one)).collect(),
         }
     }
 
     /// Does what a form asks for, and returns the query of the page that says so.
     async fn change(&self, form: &CardForm) -> Result<String, FormRefusal> {
-        let Self { shop, history, .. } = self;
-        let (cards, by, texts) = (&shop.gift_cards, self.session.who(), visitor::texts(self.request));
+        let Self { desk, history, .. } = self;
+        let (cards, by, texts) = (&desk.shop.gift_cards, desk.who(), desk.texts);
         let key = || form.key.ok_or_else(|| FormRefusal::incomplete(texts));
-        let cents = || read_amount(texts, &shop.currency, &form.amount);
+        let cents = || read_amount(texts, &desk.shop.currency, &form.amount);
         let result = match form.what {
             CardAction::Spend => {
                 let draw = cards.spend(history.id, cents()?, &IdempotencyKey::fresh(key()?), by).await;
@@ -246,7 +232,7 @@ impl<'a> CardVisit<'a> {
                 let (draw, total_cents) = (DrawId(key()?), form.before.saturating_add(cents()?));
                 let totals = history.counter_payment(draw);
                 if totals.taken < total_cents {
-                    let rest = texts.money(totals.kept(), &shop.currency);
+                    let rest = texts.money(totals.kept(), &desk.shop.currency);
                     return Err(FormRefusal::invalid(texts.desk_gift_cards().refund_too_large(rest)));
                 }
                 if ![form.before, total_cents].contains(&totals.returned) {
@@ -259,31 +245,21 @@ impl<'a> CardVisit<'a> {
             CardAction::Revoke if self.card.order.is_some() => return Err(FormRefusal::incomplete(texts)),
             CardAction::Revoke => cards.revoke(history.id, self.card.cents, by).await.map(|()| "revoke".into()),
         };
-        result.map_err(|error| FormRefusal::new(shop, texts, error))
+        result.map_err(|error| FormRefusal::new(desk, error))
     }
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    Ok(private_page(StatusCode::OK, &CardVisit::load(&shop, &request, &session, &id).await?.page()))
+pub(crate) async fn show(Seller(desk): Seller, id: Path<String>) -> PageResult {
+    Ok(private_page(StatusCode::OK, &CardView::load(&desk, &id).await?.page()))
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<CardForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let visit = CardVisit::load(&shop, &request, &session, &id).await?;
-    let FormRefusal { status, text, keeps_key } = match visit.change(&form).await {
-        Ok(done) => return Ok(see_other(&format!("{}?done={done}", visit.href()))),
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<CardForm>, id: Path<String>) -> PageResult {
+    let view = CardView::load(&desk, &id).await?;
+    let FormRefusal { status, text, keeps_key } = match view.change(&form).await {
+        Ok(done) => return Ok(see_other(&format!("{}?done={done}", view.href()))),
         Err(refusal) => refusal,
     };
-    let mut page = CardVisit::load(&shop, &request, &session, &id).await.unwrap_or(visit).page();
+    let mut page = CardView::load(&desk, &id).await.unwrap_or(view).page();
     page.notice = Some(Notice::refusal(text));
     if matches!(form.what, CardAction::Spend) {
         page.key = form.key.filter(|_| keeps_key).unwrap_or(page.key);
@@ -295,29 +271,24 @@ pub(crate) async fn submit(
 }
 
 /// Shows a card to print: one that was just issued, or one whose code follows from its order.
-pub(crate) async fn print(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let visit = CardVisit::load(&shop, &request, &session, &id).await?;
-    let Card { cents, origin, ending, order, .. } = visit.card;
-    let mut back = Link::new(visit.href(), visitor::texts(&request).gift_cards().card_ending(ending));
-    let card = if let Some((code, key)) = visit.issued_code().zip(visit.query.key) {
+pub(crate) async fn print(Seller(desk): Seller, id: Path<String>) -> PageResult {
+    let view = CardView::load(&desk, &id).await?;
+    let Card { cents, origin, ending, order, .. } = view.card;
+    let mut back = Link::new(view.href(), desk.texts.gift_cards().card_ending(ending));
+    let card = if let Some((code, key)) = view.issued_code().zip(view.query.key) {
         back.href = format!("{}?key={key}", back.href);
-        let issued_ms = visit.history.balance.issue.map_or(0, |(at_ms, _)| at_ms);
+        let issued_ms = view.history.balance.issue.map_or(0, |(at_ms, _)| at_ms);
         PrintedCard { cents, origin, code: Some(code), issued_ms, buyer: None }
     } else if let Some(number) = order {
-        let order = shop.order_reader.by_number(number).await.map_err(Problem::from)?;
-        let keys = &shop.gift_cards.keys;
+        let order = desk.shop.order_reader.by_number(number).await.map_err(Problem::from)?;
+        let keys = &desk.shop.gift_cards.keys;
         let mut cards = order.cards().into_iter();
-        let Some(card) = cards.find(|card| keys.order_card_id(order.id, card.key) == visit.history.id) else {
+        let Some(card) = cards.find(|card| keys.order_card_id(order.id, card.key) == view.history.id) else {
             return Ok(see_other(&back.href));
         };
-        PrintedCard::from_order(&shop, &order, card).await
+        PrintedCard::from_order(&desk.shop, &order, card).await
     } else {
         return Ok(see_other(&back.href));
     };
-    Ok(card.show(&shop, &request, back))
+    Ok(card.show(&desk.shop, &desk.request, back))
 }

@@ -4,24 +4,19 @@
 
 use super::wording::FormRefusal;
 use super::{CardsForm, PATH, show_refusal};
-use crate::access::{AdministratorForm, AdministratorUpload, Seller, check_token};
-use crate::page::{DeskFrame, Section, frame};
-use crate::upload::{TableUpload, read_token};
-use actix_multipart::Multipart;
+use crate::access::{AdministratorForm, AdministratorUpload, Seller};
+use crate::page::{DeskFrame, PageResult, Section};
+use crate::upload::TableUpload;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use book_files::gift_cards::{self, COLUMNS, CardFault, ListedCard};
 use domain::balance::{BalanceId, Card, CardOrigin};
 use domain::gift_card::CardCode;
 use domain::{Money, range};
 use serde::Deserialize;
-use shop::Shop;
 use text::{Fact, Texts};
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 const MAX_ROWS: usize = 20_000;
 /// Maximum size of the preview's form, in bytes.
@@ -33,8 +28,7 @@ const MAX_FAULTS_SHOWN: usize = 200;
 #[derive(Template)]
 #[template(path = "pages/desk/gift_card_import.html")]
 struct PreviewPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     sums: Vec<Fact>,
     /// The row, ending, balance and last day of the first new cards.
     samples: Vec<[String; 4]>,
@@ -79,22 +73,17 @@ pub(crate) async fn back(_: Seller) -> HttpResponse {
     see_other(PATH)
 }
 
-pub(crate) async fn preview(
-    AdministratorUpload(session): AdministratorUpload,
-    shop: Data<Shop>,
-    request: HttpRequest,
-    mut form: Multipart,
-) -> Result<HttpResponse, PageRefusal> {
-    check_token(&shop, &session, &read_token(&mut form).await)?;
-    let (texts, settings) = (visitor::texts(&request), shop.settings.current());
+pub(crate) async fn preview(AdministratorUpload(desk, mut form): AdministratorUpload) -> PageResult {
+    let shop = &desk.shop;
+    let (texts, settings) = (desk.texts, shop.settings.current());
     let words = texts.desk_gift_cards();
     let upload =
         TableUpload { columns: COLUMNS, max_rows: MAX_ROWS, no_header: words.no_header(), no_rows: words.no_rows() };
-    let list = match upload.read(&mut form, &request, texts).await {
+    let list = match upload.read(&mut form).await {
         Ok(rows) => gift_cards::read(&rows, &shop.currency),
         Err((status, text)) => {
             let refusal = FormRefusal { status, text, keeps_key: false };
-            return show_refusal(&shop, &request, &session, CardsForm::default(), refusal).await;
+            return show_refusal(&desk, CardsForm::default(), refusal).await;
         }
     };
     let ids: Vec<BalanceId> = list.cards.iter().map(|card| shop.gift_cards.keys.card_id(&card.code)).collect();
@@ -116,8 +105,7 @@ pub(crate) async fn preview(
     let total_cents = new.iter().map(|(_, card)| card.cents).sum();
     let fault = |(line, fault): &(u64, CardFault)| texts.parcels().in_row(line, explain(texts, *fault));
     let page = PreviewPage {
-        frame: frame(&request, words.import_title()),
-        desk: DeskFrame::new(&shop, &session, Section::GiftCards),
+        frame: desk.frame(Section::GiftCards, words.import_title()),
         sums: vec![
             count(words.new_cards(), new.len()),
             Fact { label: words.new_total(), value: texts.money(total_cents, &shop.currency) },
@@ -140,18 +128,13 @@ pub(crate) struct ImportForm {
     cards: String,
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<ImportForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn submit(AdministratorForm(desk, form): AdministratorForm<ImportForm>) -> PageResult {
     let refusal = match form.cards.split_whitespace().map(read_card).collect::<Option<Vec<_>>>() {
-        None => FormRefusal::incomplete(texts),
-        Some(cards) => match shop.gift_cards.import(&cards, session.who()).await {
+        None => FormRefusal::incomplete(desk.texts),
+        Some(cards) => match desk.shop.gift_cards.import(&cards, desk.who()).await {
             Ok(added) => return Ok(see_other(&format!("{PATH}?imported={added}"))),
-            Err(problem) => FormRefusal::new(&shop, texts, problem.into()),
+            Err(problem) => FormRefusal::new(&desk, problem.into()),
         },
     };
-    show_refusal(&shop, &request, &session, CardsForm::default(), refusal).await
+    show_refusal(&desk, CardsForm::default(), refusal).await
 }

@@ -1,12 +1,12 @@
 //! What the desk says about a gift card, and about a form that has not changed one.
 
+use crate::access::Desk;
 use crate::orders::outcome::refusal;
 use actix_web::http::StatusCode;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceRefusal, CardOrigin};
 use domain::money::check_price;
 use serve::clock;
-use shop::Shop;
 use shop::gift_cards::CounterError;
 use text::Texts;
 use text::typed_amounts::parse_amount;
@@ -60,15 +60,15 @@ impl FormRefusal {
         Self { keeps_key: false, ..Self::invalid(texts.desk_outcomes().incomplete()) }
     }
 
-    pub(crate) fn new(shop: &Shop, texts: Texts, error: CounterError) -> Self {
-        let words = texts.desk_gift_cards();
+    pub(crate) fn new(desk: &Desk, error: CounterError) -> Self {
+        let words = desk.texts.desk_gift_cards();
         let text = match error {
             CounterError::Failed(problem) => {
                 let text = match (problem.status, problem.definite) {
                     (_, false) => words.unconfirmed().into(),
-                    (503, true) if shop.gift_cards.is_frozen() => words.frozen().into(),
+                    (503, true) if desk.shop.gift_cards.is_frozen() => words.frozen().into(),
                     (503, true) => words.unavailable().into(),
-                    _ => refusal(texts, &problem),
+                    _ => refusal(desk.texts, &problem),
                 };
                 // Also after a definite failure: an earlier attempt with this key may have been written.
                 return Self { status: status_of(&problem), text, keeps_key: true };
@@ -76,7 +76,9 @@ impl FormRefusal {
             CounterError::Refused(BalanceRefusal::Unknown) => words.unknown().into(),
             CounterError::Refused(BalanceRefusal::Blocked) => words.is_blocked().into(),
             CounterError::Refused(BalanceRefusal::Expired) => words.has_expired().into(),
-            CounterError::Refused(BalanceRefusal::Short(cents)) => words.short(texts.money(cents, &shop.currency)),
+            CounterError::Refused(BalanceRefusal::Short(cents)) => {
+                words.short(desk.texts.money(cents, &desk.shop.currency))
+            }
             CounterError::Refused(BalanceRefusal::Returned | BalanceRefusal::OtherAmount) => words.old_form().into(),
             CounterError::Refused(BalanceRefusal::Overdrawn | BalanceRefusal::UsedUp) => words.is_overdrawn().into(),
         };

@@ -2,10 +2,8 @@
 
 use super::person::{self, PersonPage};
 use crate::access::AdministratorForm;
-use crate::page::Notice;
+use crate::page::{Notice, PageResult};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
 use serde::Deserialize;
 use serde_json::json;
@@ -13,8 +11,6 @@ use session::Member;
 use shop::Shop;
 use shop::admin::privacy::{Deletion, delete_account, export_account_for_staff};
 use shop::people::customers::email;
-use web::failure::PageRefusal;
-use web::visitor;
 
 #[derive(Clone, Copy, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -41,23 +37,20 @@ pub(super) async fn find(shop: &Shop, text: &str) -> Result<Option<Member>, Prob
     }
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<AccountForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let words = visitor::texts(&request).desk_person();
-    let mut page = PersonPage::new(&shop, &request, &session, &form.q);
-    let (status, notice) = match (find(&shop, &form.q).await?, form.action) {
+pub(crate) async fn submit(AdministratorForm(desk, form): AdministratorForm<AccountForm>) -> PageResult {
+    let shop = &desk.shop;
+    let words = desk.texts.desk_person();
+    let mut page = PersonPage::new(&desk, &form.q);
+    let (status, notice) = match (find(shop, &form.q).await?, form.action) {
         (None, _) => (StatusCode::CONFLICT, Notice::refusal(words.no_account())),
         (Some(member), AccountAction::Download) => {
             let settings = shop.settings.current();
-            let account = export_account_for_staff(&shop, &member, session.who()).await?;
+            let account = export_account_for_staff(shop, &member, desk.who()).await?;
             let data = json!({"shop": settings.name(), "day": settings.today(), "account": account});
             return Ok(person::file("account.json", "application/json", format!("{data:#}")));
         }
         (Some(_), AccountAction::Ask) => return Ok(page.ask_about_account()),
-        (Some(member), AccountAction::Delete) => match delete_account(&shop, &member, true, session.who()).await? {
+        (Some(member), AccountAction::Delete) => match delete_account(shop, &member, true, desk.who()).await? {
             Deletion::Done => (StatusCode::OK, Notice::done(words.account_deleted())),
             Deletion::OpenOrder(number) => {
                 (StatusCode::CONFLICT, Notice::refusal(words.account_needed(number.short())))
@@ -65,6 +58,6 @@ pub(crate) async fn submit(
         },
     };
     page.notice = Some(notice);
-    let found = page.search(&shop).await?;
-    Ok(page.show(&shop, found, status).await)
+    let found = page.search(shop).await?;
+    Ok(page.show(&desk, found, status).await)
 }

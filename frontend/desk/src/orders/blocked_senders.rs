@@ -3,32 +3,26 @@
 use super::bulk::selection::CONCURRENCY;
 use super::list::query::{ListQuery, address, encode_pairs};
 use crate::access::{Seller, SellerForm};
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, stream};
 use serde::Deserialize;
 use serve::clock;
-use serve::input::parse_pairs;
 use settings::blocked_senders::Block;
 use shop::Shop;
 use shop::orders::fakes::unblock_sender;
 use std::collections::BTreeSet;
 use text::Texts;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 pub(crate) const PATH: &str = "/desk/orders/blocked";
 
 #[derive(Template)]
 #[template(path = "pages/desk/blocked_senders.html")]
 struct BlockedSendersPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     /// `None` in a shop that is not public.
     senders: Option<Vec<BlockedSender>>,
@@ -91,29 +85,24 @@ impl Tally {
     }
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let Parameters { cancelled, kept, blocked, unblocked, back } = parse_pairs(request.query_string().as_bytes())?;
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let texts = desk.texts;
+    let Parameters { cancelled, kept, blocked, unblocked, back } = desk.query()?;
     // Another frontend may have taken the form.
-    shop.settings.refresh().await;
-    let settings = shop.settings.current();
+    desk.shop.settings.refresh().await;
+    let settings = desk.shop.settings.current();
     let mut blocks = settings.blocked_senders(clock::now_ms());
     let mut listed = BTreeSet::new();
     blocks.retain(|block| listed.insert(block.order));
     let sender = async |block: &Block| BlockedSender {
         order: block.order,
-        name: name_in(&shop, block.order).await.unwrap_or_default(),
+        name: name_in(&desk.shop, block.order).await.unwrap_or_default(),
         until: texts.day(settings.zone().day(block.until_ms)),
     };
     let senders: Vec<_> = stream::iter(blocks.iter().rev()).map(sender).buffered(CONCURRENCY).collect().await;
     let tally = cancelled.map(|cancelled| Tally { cancelled, kept, has_blocked: blocked }.notice(texts));
     let page = BlockedSendersPage {
-        frame: frame(&request, texts.desk_fakes().fake_orders()),
-        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        frame: desk.frame(Section::Orders, texts.desk_fakes().fake_orders()),
         notice: tally.or_else(|| unblocked.then(|| Notice::done(texts.desk_fakes().unblocked()))),
         senders: settings.deployment().is_public.then_some(senders),
         back: ListQuery::parse(texts, &back)?,
@@ -126,14 +115,10 @@ async fn name_in(shop: &Shop, number: OrderNumber) -> Option<String> {
     Some(format!("{:.40}", shop.order_reader.customer(&order).await?.name.as_str()))
 }
 
-pub(crate) async fn unblock(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<UnblockForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let unknown = |_| Problem::invalid("order", visitor::texts(&request).desk_bulk().is_unknown());
+pub(crate) async fn unblock(SellerForm(desk, form): SellerForm<UnblockForm>) -> PageResult {
+    let unknown = |_| Problem::invalid("order", desk.texts.desk_bulk().is_unknown());
     let number: OrderNumber = form.order.parse().map_err(unknown)?;
-    unblock_sender(&shop, number).await?;
-    tracing::info!(operator = session.name(), who = %session.who(), %number, "a sender was unblocked at the desk");
+    unblock_sender(&desk.shop, number).await?;
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), %number, "a sender was unblocked at the desk");
     Ok(see_other(&format!("{PATH}?unblocked=true")))
 }

@@ -4,22 +4,18 @@ use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::question::ask;
 use super::{href, load, online, online_refund};
-use crate::access::SellerForm;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::access::{Desk, SellerForm};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::booking::{Booking, Direction, Method};
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
 use serde::Deserialize;
-use shop::Shop;
 use shop::orders::packing::StaffStep;
-use shop::people::staff_sessions::OperatorSession;
 use text::typed_amounts::parse_amount;
 use text::{Link, Texts};
 use web::dialog::Dialog;
-use web::failure::PageRefusal;
-use web::visitor;
 
 /// The amount in the message about an invalid one, in cents. It is whole in every currency.
 const EXAMPLE_CENTS: u64 = 1200;
@@ -55,28 +51,22 @@ pub(crate) struct BookingForm {
 }
 
 /// Takes a form of `parts/desk_order_payments.html` or `parts/desk_order_next.html`.
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<BookingForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let texts = visitor::texts(&request);
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<BookingForm>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     let (result, done) = match form.what {
-        BookingAction::Paid => return book(&shop, &request, &session, &order, &form, Direction::Payment).await,
-        BookingAction::Refunded => return book(&shop, &request, &session, &order, &form, Direction::Refund).await,
-        BookingAction::Reversed => (reverse(&shop, texts, &session, &order, &form).await, Done::Reversed),
+        BookingAction::Paid => return book(&desk, &order, &form, Direction::Payment).await,
+        BookingAction::Refunded => return book(&desk, &order, &form, Direction::Refund).await,
+        BookingAction::Reversed => (reverse(&desk, &order, &form).await, Done::Reversed),
         BookingAction::HandedOver => {
-            let step = StaffStep { order: &order, shown_lines: None, shown_copies: form.copies, by: session.who() };
-            let payment = form.booking(texts, Direction::Payment, form.cents)?;
+            let step = StaffStep { order: &order, shown_lines: None, shown_copies: form.copies, by: desk.who() };
+            let payment = form.booking(desk.texts, Direction::Payment, form.cents)?;
             (
-                shop.orders.hand_over_against(step, payment).await.map_err(Rejection::from),
+                desk.shop.orders.hand_over_against(step, payment).await.map_err(Rejection::from),
                 Done::Step(Fulfilment::Shipped),
             )
         }
     };
-    show_result(&shop, &request, &session, &number, result, done).await
+    show_result(&desk, &number, result, done).await
 }
 
 impl BookingForm {
@@ -87,38 +77,26 @@ impl BookingForm {
     }
 }
 
-async fn reverse(
-    shop: &Shop,
-    texts: Texts,
-    session: &OperatorSession,
-    order: &Order,
-    form: &BookingForm,
-) -> Result<Order, Rejection> {
+async fn reverse(desk: &Desk, order: &Order, form: &BookingForm) -> Result<Order, Rejection> {
     let bookings = order.bookings().into_iter().map(|one| one.booking);
     let candidates = bookings.filter(|booking| (booking.before, booking.cents) == (form.before, form.cents));
     let booking = candidates.min_by_key(|booking| booking.form != form.form);
     let booking = booking.ok_or_else(|| Problem::definite(409, ProblemKind::OrderChanged, ""))?;
     if !booking.is_by_hand() {
-        return Err(Rejection::conflict(texts.desk_online().no_reversal()));
+        return Err(Rejection::conflict(desk.texts.desk_online().no_reversal()));
     }
     let is_valid = order.valid_bookings(Direction::Payment).any(|one| one.booking == booking);
     if is_valid && order.refunded_cents() + booking.cents > order.paid_cents() {
-        return Err(Rejection::conflict(texts.desk_payments().refund_first()));
+        return Err(Rejection::conflict(desk.texts.desk_payments().refund_first()));
     }
-    Ok(shop.orders.reverse_booking(order, booking, session.who()).await?)
+    Ok(desk.shop.orders.reverse_booking(order, booking, desk.who()).await?)
 }
 
-async fn book(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    order: &Order,
-    form: &BookingForm,
-    direction: Direction,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(request);
+async fn book(desk: &Desk, order: &Order, form: &BookingForm, direction: Direction) -> PageResult {
+    let shop = &desk.shop;
+    let texts = desk.texts;
     let number = order.number.to_string();
-    let refuse = async |text: String| show_rejection(shop, request, session, &number, Rejection::invalid(text)).await;
+    let refuse = async |text: String| show_rejection(desk, &number, Rejection::invalid(text)).await;
     let Some(amount) = parse_amount(&form.amount, &shop.currency).filter(|amount| !amount.is_zero()) else {
         let example = texts.typed_amount(EXAMPLE_CENTS, &shop.currency);
         return refuse(texts.desk_payments().invalid_amount(&form.amount, example)).await;
@@ -127,24 +105,18 @@ async fn book(
     // The order tier answers a repeated or outdated form, whatever is due by now.
     if booking.before == order.bookings().len() {
         if let Err(rejection) = online::check_booking(texts, order, direction) {
-            return show_rejection(shop, request, session, &number, rejection).await;
+            return show_rejection(desk, &number, rejection).await;
         }
         let held_cents = order.paid_cents().saturating_sub(order.refunded_cents());
         if direction == Direction::Refund && booking.cents > held_cents {
             return refuse(texts.desk_payments().refund_too_large(texts.money(held_cents, &shop.currency))).await;
         }
         if let Some(warning) = excess_warning(texts, &shop.currency, order, booking).filter(|_| form.sure.is_none()) {
-            return Ok(ask(
-                shop,
-                request,
-                session,
-                order,
-                question(shop, request, session, order, form, booking, warning),
-            ));
+            return Ok(ask(desk, order, question(desk, order, form, booking, warning)));
         }
     }
-    let result = shop.orders.record_booking(order, booking, session.who()).await;
-    show_result(shop, request, session, &number, result, Done::Booked).await
+    let result = shop.orders.record_booking(order, booking, desk.who()).await;
+    show_result(desk, &number, result, Done::Booked).await
 }
 
 /// Says what follows from a booking of more than is due.
@@ -159,28 +131,20 @@ fn excess_warning(texts: Texts, currency: &str, order: &Order, booking: Booking)
     })
 }
 
-fn question(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    order: &Order,
-    form: &BookingForm,
-    booking: Booking,
-    warning: String,
-) -> Dialog {
-    let texts = visitor::texts(request);
-    let amount = texts.money(booking.cents, &shop.currency);
+fn question(desk: &Desk, order: &Order, form: &BookingForm, booking: Booking, warning: String) -> Dialog {
+    let texts = desk.texts;
+    let amount = texts.money(booking.cents, &desk.shop.currency);
     let what = match booking.direction {
         Direction::Payment => "paid",
         Direction::Refund => "refunded",
     };
     let refund = online_refund::after_event(order, EventKind::Booked(booking));
-    let refund = refund.map(|cents| texts.desk_online().will_refund(texts.money(cents, &shop.currency)));
+    let refund = refund.map(|cents| texts.desk_online().will_refund(texts.money(cents, &desk.shop.currency)));
     let back = Link::new(href(order), texts.orders().back_to_order());
     Dialog {
         paragraphs: std::iter::once(warning).chain(refund).collect(),
         hidden: vec![
-            ("token", shop.people.staff.gate.form_token(session)),
+            ("token", desk.shop.people.staff.gate.form_token(&desk.session)),
             ("what", what.into()),
             ("before", booking.before.to_string()),
             ("amount", form.amount.clone()),
@@ -191,6 +155,6 @@ fn question(
         .chain(booking.form.map(|number| ("form", number.to_string())))
         .collect(),
         button: texts.desk_payments().excess_yes(&amount),
-        ..Dialog::new(request, &texts.desk_payments().excess_title(&amount), back)
+        ..Dialog::new(&desk.request, &texts.desk_payments().excess_title(&amount), back)
     }
 }

@@ -8,31 +8,24 @@ pub(crate) mod selection;
 use super::list::query::ListQuery;
 use super::online_refund;
 use super::row::OrderRow;
-use crate::access::{Seller, SellerForm};
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, stream};
 use order_rules::split_delivery::Canceller;
 use outcome::{Change, Outcome};
 use selection::{CONCURRENCY, Omission, OmissionCause, SelectionQuery};
-use shop::Shop;
 use shop::orders::packing::StaffStep;
-use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 /// The question before orders are cancelled.
 #[derive(Template)]
 #[template(path = "pages/desk/cancel_orders.html")]
 struct CancelPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: String,
     button: String,
     /// How much goes back to the customers' cards.
@@ -76,14 +69,10 @@ impl BulkForm {
 }
 
 /// Changes the ticked orders and returns to their list, or leads to the page that the action needs.
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
     let form = BulkForm(fields);
-    let texts = visitor::texts(&request);
-    let query = SelectionQuery { numbers: form.numbers(texts)?, back: ListQuery::parse(texts, form.value("back"))? };
+    let query =
+        SelectionQuery { numbers: form.numbers(desk.texts)?, back: ListQuery::parse(desk.texts, form.value("back"))? };
     if query.numbers.is_empty() {
         return Ok(see_other(&Outcome::NOTHING_SELECTED.href(&query.back)));
     }
@@ -94,22 +83,20 @@ pub(crate) async fn submit(
         sheet @ ("pick" | "slips" | "labels" | "parcels") => {
             return Ok(see_other(&query.href(&format!("/desk/orders/{sheet}"))));
         }
-        _ => return Err(selection::invalid(texts).into()),
+        _ => return Err(selection::invalid(desk.texts).into()),
     };
-    let changes =
-        query.numbers.iter().map(|number| apply(&shop, &session, change, *number, form.shown_copies(*number)));
+    let changes = query.numbers.iter().map(|number| apply(&desk, change, *number, form.shown_copies(*number)));
     let (done, omissions) = selection::partition(stream::iter(changes).buffered(CONCURRENCY).collect().await);
     Ok(see_other(&Outcome { change, done, omissions }.href(&query.back)))
 }
 
 async fn apply(
-    shop: &Shop,
-    session: &OperatorSession,
+    desk: &Desk,
     change: Change,
     number: OrderNumber,
     shown_copies: Option<u32>,
 ) -> Result<OrderNumber, Omission> {
-    let attempt = || apply_once(shop, session, change, number, shown_copies);
+    let attempt = || apply_once(desk, change, number, shown_copies);
     match attempt().await {
         // Many orders at once can keep a replica from answering in time.
         Err(Omission { cause: OmissionCause::Unavailable, .. }) => match (change, attempt().await) {
@@ -123,16 +110,16 @@ async fn apply(
 }
 
 async fn apply_once(
-    shop: &Shop,
-    session: &OperatorSession,
+    desk: &Desk,
     change: Change,
     number: OrderNumber,
     shown_copies: Option<u32>,
 ) -> Result<OrderNumber, Omission> {
-    let load = || selection::load_order(shop, number, move |order| OmissionCause::for_step(order, change.target()));
+    let load =
+        || selection::load_order(&desk.shop, number, move |order| OmissionCause::for_step(order, change.target()));
     let order = load().await?;
-    let step = StaffStep { order: &order, shown_lines: None, shown_copies, by: session.who() };
-    let result = shop.orders.advance_order(step, change.target()).await;
+    let step = StaffStep { order: &order, shown_lines: None, shown_copies, by: desk.who() };
+    let result = desk.shop.orders.advance_order(step, change.target()).await;
     if let Err(problem) = result {
         if problem.status == 409 {
             // The attempt may have brought news from the payment provider.
@@ -141,38 +128,33 @@ async fn apply_once(
         return Err(Omission { number, cause: OmissionCause::from_problem(&problem) });
     }
     let done = change.target().as_str();
-    tracing::info!(operator = session.name(), who = %session.who(), %number, done, "an order was changed at the desk");
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), %number, done, "an order was changed at the desk");
     Ok(number)
 }
 
 /// Lists the orders that would be cancelled, and asks for confirmation.
-pub(crate) async fn confirm(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
+pub(crate) async fn confirm(Seller(desk): Seller) -> PageResult {
+    let texts = desk.texts;
+    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, desk.request.query_string())?;
     let (orders, omissions) =
-        selection::load(&shop, &numbers, |order| OmissionCause::for_step(order, Change::Cancel.target())).await;
+        selection::load(&desk.shop, &numbers, |order| OmissionCause::for_step(order, Change::Cancel.target())).await;
     let count = orders.len() as u64;
     let title =
         if count == 0 { texts.desk_bulk().nothing_to_cancel().into() } else { texts.desk_bulk().cancel_title(count) };
     let refund_cents: u64 = orders.iter().filter_map(|listed| online_refund::after_cancellation(&listed.order)).sum();
     let mut delivery_notes = Vec::new();
     for order in orders.iter().map(|listed| &listed.order) {
-        let note = shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await?;
+        let note = desk.shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await?;
         delivery_notes.extend(note.map(|note| format!("{}: {note}", texts.order_name(order))));
     }
     let page = CancelPage {
-        frame: frame(&request, &title),
-        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        frame: desk.frame(Section::Orders, &title),
         title,
         button: texts.desk_bulk().cancel_yes(count),
         refund: (refund_cents > 0)
-            .then(|| texts.desk_online().will_refund_all(texts.money(refund_cents, &shop.currency))),
+            .then(|| texts.desk_online().will_refund_all(texts.money(refund_cents, &desk.shop.currency))),
         delivery_notes,
-        rows: OrderRow::all(&shop, texts, &orders).await,
+        rows: OrderRow::all(&desk, &orders).await,
         omissions,
         back,
     };

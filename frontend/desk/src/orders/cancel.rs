@@ -6,44 +6,37 @@ use super::outcome::Rejection;
 use super::question::ask;
 use super::steps::step_name;
 use super::{href, load, online_refund};
-use crate::access::Seller;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::access::{Desk, Seller};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::Fulfilment;
 use domain::order::Order;
 use order_rules::delays::split_progress;
 use order_rules::online_payment;
 use order_rules::split_delivery::Canceller;
 use order_rules::step_obstacle::prohibition;
-use shop::Shop;
 use shop::orders::packing::copies_to_pack;
-use text::{Link, Texts};
+use text::Link;
 use web::dialog::Dialog;
-use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
-use web::visitor;
 
 /// Asks for confirmation. Shows the order and the reason if it can't be cancelled.
-pub(crate) async fn confirm(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let (order, texts) = (load(&shop, &number).await?, visitor::texts(&request));
+pub(crate) async fn confirm(Seller(desk): Seller, number: Path<String>) -> PageResult {
+    let shop = &desk.shop;
+    let (order, texts) = (load(shop, &number).await?, desk.texts);
     let state = match order.fulfilment() {
         Fulfilment::Cancelled => texts.desk_orders().cancelled(),
         state => step_name(texts, &order, state),
     };
     if order.fulfilment() == Fulfilment::Cancelled || prohibition(&order, Fulfilment::Cancelled).is_some() {
         let rejection = Rejection::conflict(texts.desk_orders().cancel_refused(state));
-        return show_rejection(&shop, &request, &session, &number, rejection).await;
+        return show_rejection(&desk, &number, rejection).await;
     }
-    let lines = OrderLine::open(&shop, texts, &order).await;
+    let lines = OrderLine::open(shop, texts, &order).await;
     let effect = texts
         .desk_orders()
         .cancel_effect(state, order.lines.iter().map(|line| order.held_units(line.item)).sum::<u32>());
-    let queues = next_in_queues(&shop, texts, &order).await;
+    let queues = next_in_queues(&desk, &order).await;
     let delivery = shop.orders.delivery_note(texts, &order, Canceller::from_order(&order)).await?;
     let money = match online_refund::after_cancellation(&order) {
         Some(cents) => Some(texts.desk_online().will_refund(texts.money(cents, &shop.currency))),
@@ -59,7 +52,7 @@ pub(crate) async fn confirm(
             .collect(),
         action: href(&order),
         hidden: vec![
-            ("token", shop.people.staff.gate.form_token(&session)),
+            ("token", shop.people.staff.gate.form_token(&desk.session)),
             ("to", "cancelled".into()),
             ("sure", "yes".into()),
             ("split", split_progress(&order).to_string()),
@@ -68,23 +61,23 @@ pub(crate) async fn confirm(
         ],
         button: texts.desk_orders().cancel_yes(order.number.short()),
         ..Dialog::new(
-            &request,
+            &desk.request,
             &texts.desk_orders().cancel_title(order.number.short()),
             Link::new(href(&order), texts.desk_orders().cancel_no()),
         )
     };
-    Ok(ask(&shop, &request, &session, &order, dialog))
+    Ok(ask(&desk, &order, dialog))
 }
 
 /// Names the orders that will get the books which this one gives back.
-async fn next_in_queues(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
+async fn next_in_queues(desk: &Desk, order: &Order) -> Vec<String> {
     let sentence = async |item| {
-        let queue = shop.order_reader.queue(Some(item)).await.ok()?;
+        let queue = desk.shop.order_reader.queue(Some(item)).await.ok()?;
         let next = queue
             .iter()
             .map(|listed| &listed.order)
             .find(|other| other.id != order.id && other.missing_units(item) > 0)?;
-        Some(texts.desk_waiting().next_in_queue(next.number.short(), texts.sold_title(next, item)))
+        Some(desk.texts.desk_waiting().next_in_queue(next.number.short(), desk.texts.sold_title(next, item)))
     };
     futures::future::join_all(
         order.lines.iter().map(|line| line.item).filter(|item| order.held_units(*item) > 0).map(sentence),

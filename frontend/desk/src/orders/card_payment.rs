@@ -5,16 +5,13 @@ use super::load;
 use super::outcome::{Done, Rejection};
 use crate::access::SellerForm;
 use crate::gift_cards::wording::FormRefusal;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::balance::{BalanceId, BalanceRefusal};
 use domain::draw::DrawKey;
 use domain::gift_card::CardCode;
 use serde::Deserialize;
-use shop::Shop;
 use shop::gift_cards::CounterError;
-use web::failure::PageRefusal;
-use web::visitor;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -28,33 +25,30 @@ pub(crate) struct CardPaymentForm {
 }
 
 pub(crate) async fn submit(
-    shop: Data<Shop>,
+    SellerForm(desk, CardPaymentForm { form, code, undo }): SellerForm<CardPaymentForm>,
     number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, CardPaymentForm { form, code, undo }): SellerForm<CardPaymentForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
+) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     if let Some(balance) = undo {
-        let result = Box::pin(shop.orders.undo_card_payment(&order, DrawKey { balance, form }, session.who())).await;
-        return show_result(&shop, &request, &session, &number, result, Done::Reversed).await;
+        let result = Box::pin(desk.shop.orders.undo_card_payment(&order, DrawKey { balance, form }, desk.who())).await;
+        return show_result(&desk, &number, result, Done::Reversed).await;
     }
     let result = match code.parse::<CardCode>() {
         Ok(code) => {
-            let balance = shop.gift_cards.keys.card_id(&code);
-            Box::pin(shop.orders.pay_with_card(&order, balance, form.max(1), session.who())).await
+            let balance = desk.shop.gift_cards.keys.card_id(&code);
+            Box::pin(desk.shop.orders.pay_with_card(&order, balance, form.max(1), desk.who())).await
         }
         Err(_) => Err(BalanceRefusal::Unknown.into()),
     };
-    let texts = visitor::texts(&request);
     let explain = |error: CounterError| match error {
         // The order has the request, so the outbox goes on with it.
         CounterError::Failed(problem) if !problem.definite => {
-            Rejection::Text(web::page::status_of(&problem), texts.desk_gift_cards().awaits_confirmation().into())
+            Rejection::Text(web::page::status_of(&problem), desk.texts.desk_gift_cards().awaits_confirmation().into())
         }
         error => {
-            let FormRefusal { status, text, .. } = FormRefusal::new(&shop, texts, error);
+            let FormRefusal { status, text, .. } = FormRefusal::new(&desk, error);
             Rejection::Text(status, text)
         }
     };
-    show_result(&shop, &request, &session, &number, result.map_err(explain), Done::Booked).await
+    show_result(&desk, &number, result.map_err(explain), Done::Booked).await
 }

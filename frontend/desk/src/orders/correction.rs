@@ -8,37 +8,30 @@ pub(super) mod preview;
 use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::{href, load};
-use crate::access::{Administrator, AdministratorForm, Seller, SellerForm};
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::{Administrator, AdministratorForm, Desk, Seller, SellerForm};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
 use domain::ItemId;
 use form::{CorrectionForm, CorrectionKind};
 use order_rules::corrections::CorrectionError;
 use preview::Preview;
 use serde::Deserialize;
-use shop::Shop;
 use shop::orders::corrections::{Plan, PlanError};
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeMap;
 use text::Texts;
-use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::form_fields::Fields;
 use web::order_lines::OrderLine;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 type Values = BTreeMap<String, String>;
-type Response = Result<HttpResponse, PageRefusal>;
 
 #[derive(Template)]
 #[template(path = "pages/desk/correction.html")]
 struct CorrectionPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: &'static str,
     href: String,
     number: String,
@@ -50,67 +43,40 @@ struct CorrectionPage<'a> {
     preview: Option<Preview>,
 }
 
-pub(crate) async fn show_reissue(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Response {
-    Box::pin(respond(&shop, &request, &session, CorrectionKind::Reissue, None)).await
+pub(crate) async fn show_reissue(Administrator(desk): Administrator) -> PageResult {
+    Box::pin(respond(&desk, CorrectionKind::Reissue, None)).await
 }
 
-pub(crate) async fn submit_reissue(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, values): AdministratorForm<Values>,
-) -> Response {
-    Box::pin(respond(&shop, &request, &session, CorrectionKind::Reissue, Some(values))).await
+pub(crate) async fn submit_reissue(AdministratorForm(desk, values): AdministratorForm<Values>) -> PageResult {
+    Box::pin(respond(&desk, CorrectionKind::Reissue, Some(values))).await
 }
 
-pub(crate) async fn show_credit(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Response {
-    Box::pin(respond(&shop, &request, &session, CorrectionKind::Credit, None)).await
+pub(crate) async fn show_credit(Administrator(desk): Administrator) -> PageResult {
+    Box::pin(respond(&desk, CorrectionKind::Credit, None)).await
 }
 
-pub(crate) async fn submit_credit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, values): AdministratorForm<Values>,
-) -> Response {
-    Box::pin(respond(&shop, &request, &session, CorrectionKind::Credit, Some(values))).await
+pub(crate) async fn submit_credit(AdministratorForm(desk, values): AdministratorForm<Values>) -> PageResult {
+    Box::pin(respond(&desk, CorrectionKind::Credit, Some(values))).await
 }
 
-pub(crate) async fn show_removal(Seller(session): Seller, shop: Data<Shop>, request: HttpRequest) -> Response {
-    Box::pin(respond(&shop, &request, &session, CorrectionKind::Removal, None)).await
+pub(crate) async fn show_removal(Seller(desk): Seller) -> PageResult {
+    Box::pin(respond(&desk, CorrectionKind::Removal, None)).await
 }
 
-pub(crate) async fn submit_removal(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, values): SellerForm<Values>,
-) -> Response {
-    Box::pin(respond(&shop, &request, &session, CorrectionKind::Removal, Some(values))).await
+pub(crate) async fn submit_removal(SellerForm(desk, values): SellerForm<Values>) -> PageResult {
+    Box::pin(respond(&desk, CorrectionKind::Removal, Some(values))).await
 }
 
-async fn respond(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    kind: CorrectionKind,
-    sent: Option<Values>,
-) -> Response {
-    let number = request.match_info().query("id");
+async fn respond(desk: &Desk, kind: CorrectionKind, sent: Option<Values>) -> PageResult {
+    let shop = &desk.shop;
+    let number = desk.request.match_info().query("id");
     let order = &load(shop, number).await?;
-    let texts = visitor::texts(request);
     let is_sent = sent.is_some();
     let mut form = CorrectionForm {
-        shop,
-        texts,
+        desk,
         kind,
         order,
-        lines: OrderLine::open(shop, texts, order).await,
+        lines: OrderLine::open(shop, desk.texts, order).await,
         values: sent.unwrap_or_default(),
     };
     let (mut errors, mut preview) = (Vec::new(), None);
@@ -126,8 +92,8 @@ async fn respond(
                     preview = Some(Preview::new(&form, &event, recipient.as_ref()).await?);
                 }
                 if preview.as_ref().is_none_or(|preview| preview.fingerprint() == form.value("shown")) {
-                    let result = shop.orders.correct(order, &correction, session.who()).await;
-                    return show_result(shop, request, session, number, result, Done::Corrected).await;
+                    let result = shop.orders.correct(order, &correction, desk.who()).await;
+                    return show_result(desk, number, result, Done::Corrected).await;
                 }
                 Ok(())
             }
@@ -137,21 +103,20 @@ async fn respond(
     match result {
         Ok(()) => (),
         Err(PlanError::Failed(problem)) => return Err(problem.into()),
-        Err(PlanError::Refused(error)) => match explain(texts, &shop.currency, error) {
+        Err(PlanError::Refused(error)) => match explain(desk.texts, &shop.currency, error) {
             (Some(field), text) => errors.push(Error::in_field(field, text)),
-            (None, text) => return show_rejection(shop, request, session, number, Rejection::conflict(text)).await,
+            (None, text) => return show_rejection(desk, number, Rejection::conflict(text)).await,
         },
     }
     let status = if errors.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = CorrectionPage {
-        frame: frame(request, form.title()),
-        desk: DeskFrame::new(shop, session, Section::Orders),
+        frame: desk.frame(Section::Orders, form.title()),
         title: form.title(),
         href: href(order),
         number: order.number.short(),
-        action: request.path(),
+        action: desk.request.path(),
         basis: form.value("basis"),
-        fields: Fields::new(texts, form.fields(), &errors),
+        fields: Fields::new(desk.texts, form.fields(), &errors),
         errors,
         preview,
     };
@@ -183,19 +148,17 @@ pub(crate) struct UndoForm {
 }
 
 pub(crate) async fn undo_credit(
-    shop: Data<Shop>,
+    AdministratorForm(desk, form): AdministratorForm<UndoForm>,
     number: Path<String>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<UndoForm>,
-) -> Response {
-    let order = load(&shop, &number).await?;
+) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     let result = match order
         .credits()
         .into_iter()
         .find(|credit| (credit.before, credit.amount.cents(), credit.item) == (form.before, form.cents, form.item))
     {
-        Some(credit) => shop.orders.undo_credit(&order, credit, session.who()).await,
+        Some(credit) => desk.shop.orders.undo_credit(&order, credit, desk.who()).await,
         None => Err(CorrectionError::Outdated.into()),
     };
-    show_result(&shop, &request, &session, &number, result, Done::Corrected).await
+    show_result(&desk, &number, result, Done::Corrected).await
 }

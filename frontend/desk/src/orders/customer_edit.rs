@@ -3,11 +3,10 @@
 use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::{href, load, recipient};
-use crate::access::{Seller, SellerForm};
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
 use domain::customer::{Country, Handover};
 use domain::order::Order;
@@ -15,22 +14,17 @@ use domain::{Problem, ProblemKind};
 use order_rules::customer_edits::CustomerEditScope;
 use public_api::customer::Customer;
 use serde::Deserialize;
-use shop::Shop;
 use shop::orders::customer_edits::CustomerEditRequest;
-use shop::people::staff_sessions::OperatorSession;
 use text::{Fact, Texts};
 use web::customer_form::{ContactHints, CustomerForm, EmailRule};
-use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::form_fields::{FieldReader, Fields};
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 #[derive(Template)]
 #[template(path = "pages/desk/customer_edit.html")]
 struct CustomerEditPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: String,
     href: String,
     /// The order's short number.
@@ -74,15 +68,16 @@ struct Subject {
 }
 
 impl Subject {
-    async fn load(shop: &Shop, texts: Texts, order: Order) -> Result<Self, Rejection> {
+    async fn load(desk: &Desk, order: Order) -> Result<Self, Rejection> {
         let scope = CustomerEditScope::from_order(&order);
         if scope == CustomerEditScope::Nothing {
-            return Err(Rejection::conflict(texts.desk_customers().too_late()));
+            return Err(Rejection::conflict(desk.texts.desk_customers().too_late()));
         }
-        let unreadable = || Rejection::Text(StatusCode::SERVICE_UNAVAILABLE, texts.desk_orders().data_missing().into());
-        let customer = shop.order_reader.customer(&order).await.ok_or_else(unreadable)?;
+        let unreadable =
+            || Rejection::Text(StatusCode::SERVICE_UNAVAILABLE, desk.texts.desk_orders().data_missing().into());
+        let customer = desk.shop.order_reader.customer(&order).await.ok_or_else(unreadable)?;
         let present = customer.address.as_ref().map(|address| address.country);
-        let settings = shop.settings.current();
+        let settings = desk.shop.settings.current();
         let others = settings.delivery().countries().into_iter().filter(|other| Some(*other) != present);
         Ok(Self { countries: present.into_iter().chain(others).collect(), order, customer, scope })
     }
@@ -153,68 +148,45 @@ impl Subject {
 }
 
 /// Shows the form, or the order with the reason why its customer can't be edited.
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let subject = match Subject::load(&shop, visitor::texts(&request), load(&shop, &number).await?).await {
+pub(crate) async fn show(Seller(desk): Seller, number: Path<String>) -> PageResult {
+    let subject = match Subject::load(&desk, load(&desk.shop, &number).await?).await {
         Ok(subject) => subject,
-        Err(rejection) => return show_rejection(&shop, &request, &session, &number, rejection).await,
+        Err(rejection) => return show_rejection(&desk, &number, rejection).await,
     };
-    let page = page(&shop, &request, &session, &subject, &subject.form(), Vec::new()).await;
+    let page = page(&desk, &subject, &subject.form(), Vec::new()).await;
     Ok(private_page(StatusCode::OK, &page))
 }
 
 /// Saves an edit, and redirects to the order.
 pub(crate) async fn save(
-    shop: Data<Shop>,
+    SellerForm(desk, pairs): SellerForm<Vec<(String, String)>>,
     number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, pairs): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let (form, CustomerEditForm { shown_number }) = CustomerForm::split(pairs)?;
-    let texts = visitor::texts(&request);
-    let subject = match Subject::load(&shop, texts, load(&shop, &number).await?).await {
+    let subject = match Subject::load(&desk, load(&desk.shop, &number).await?).await {
         Ok(subject) => subject,
-        Err(rejection) => return show_rejection(&shop, &request, &session, &number, rejection).await,
+        Err(rejection) => return show_rejection(&desk, &number, rejection).await,
     };
     // The order was shipped while the whole form was open. Saving the e-mail address alone would drop the rest unnoticed.
     if subject.scope == CustomerEditScope::Email && !form.name.is_empty() {
         let problem = Problem::definite(409, ProblemKind::OrderChanged, "");
-        return show_rejection(&shop, &request, &session, &number, problem.into()).await;
+        return show_rejection(&desk, &number, problem.into()).await;
     }
-    let edited = match subject.read(texts, &form) {
+    let edited = match subject.read(desk.texts, &form) {
         Ok(edited) => edited,
         Err(errors) => {
-            let page = page(&shop, &request, &session, &subject, &form, errors).await;
+            let page = page(&desk, &subject, &form, errors).await;
             return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &CustomerEditPage { shown_number, ..page }));
         }
     };
-    let edit = CustomerEditRequest { current: &subject.customer, edited: &edited, shown_number, by: session.who() };
-    let result = shop.orders.edit_customer(&subject.order, edit).await;
+    let edit = CustomerEditRequest { current: &subject.customer, edited: &edited, shown_number, by: desk.who() };
+    let result = desk.shop.orders.edit_customer(&subject.order, edit).await;
     let has_new_total = result.as_ref().is_ok_and(|order| order.total_cents() != subject.order.total_cents());
-    show_result(
-        &shop,
-        &request,
-        &session,
-        &number,
-        result,
-        if has_new_total { Done::NewTotal } else { Done::CustomerEdited },
-    )
-    .await
+    show_result(&desk, &number, result, if has_new_total { Done::NewTotal } else { Done::CustomerEdited }).await
 }
 
-async fn page(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    subject: &Subject,
-    form: &CustomerForm,
-    errors: Vec<Error>,
-) -> CustomerEditPage {
-    let texts = visitor::texts(request);
+async fn page(desk: &Desk, subject: &Subject, form: &CustomerForm, errors: Vec<Error>) -> CustomerEditPage {
+    let texts = desk.texts;
     let order = &subject.order;
     let title = texts.desk_customers().title(order.number.short());
     let hint = texts.desk_customers().email_hint();
@@ -223,17 +195,16 @@ async fn page(
         company: form.organisation_fields(texts, &errors),
         delivery: order.is_delivery().then(|| delivery().without_autocomplete()),
         uses_billing: form.uses_billing(),
-        billing: form.billing_fields(texts, shop.settings.current().country(), &errors).without_autocomplete(),
+        billing: form.billing_fields(texts, desk.shop.settings.current().country(), &errors).without_autocomplete(),
     });
     let hints = ContactHints { email: hint, phone: "" };
     let contact = match addresses {
         Some(_) => form.contact_fields_with(EmailRule::for_edit(&subject.customer), texts, hints, &errors),
         None => Fields::new(texts, vec![form.email_field(texts, hint)], &errors),
     };
-    let original = shop.orders.original_customer(order).await;
+    let original = desk.shop.orders.original_customer(order).await;
     CustomerEditPage {
-        frame: frame(request, &title),
-        desk: DeskFrame::new(shop, session, Section::Orders),
+        frame: desk.frame(Section::Orders, &title),
         title,
         href: href(order),
         number: order.number.short(),

@@ -18,13 +18,13 @@ use super::times::Times;
 use super::tracking::TrackingFields;
 use super::withdrawal::WithdrawalSection;
 use super::{href, load};
-use crate::access::Seller;
+use crate::access::{Desk, Seller};
 use crate::icons::Icon;
 use crate::orders::split::SplitPart;
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
 use domain::Fulfilment;
 use domain::correction::Credit;
@@ -32,21 +32,17 @@ use domain::online_payment::provider::Failure;
 use domain::order::Order;
 use domain::tracking::Tracking;
 use order_rules::{corrections, put_aside, uncollected};
-use shop::Shop;
 use shop::orders::totals::Totals;
-use shop::people::staff_sessions::OperatorSession;
 use text::Link;
-use web::failure::PageRefusal;
+use web::document;
 use web::order_lines::OrderLine;
-use web::page::{Frame, private_page, see_other};
-use web::{document, visitor};
+use web::page::{private_page, see_other};
 
 #[derive(Template)]
 #[template(path = "pages/desk/order.html")]
 #[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
 struct OrderPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     order: &'a Order,
     href: String,
     /// The short number.
@@ -101,7 +97,7 @@ impl OrderPage<'_> {
     }
 
     fn can_correct(&self) -> bool {
-        self.desk.is_administrator && corrections::open_invoice(self.order).is_ok()
+        self.frame.is_administrator && corrections::open_invoice(self.order).is_ok()
     }
 
     fn can_remove(&self) -> bool {
@@ -117,7 +113,7 @@ impl OrderPage<'_> {
     }
 
     fn can_erase(&self) -> bool {
-        self.desk.is_administrator && self.customer.is_erasable
+        self.frame.is_administrator && self.customer.is_erasable
     }
 
     fn has_more_actions(&self) -> bool {
@@ -147,78 +143,55 @@ enum Occasion {
     Rejection(Rejection),
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let mut order = load(&shop, &number).await?;
-    let done = request.query_string().strip_prefix("done=").and_then(Done::from_name);
+pub(crate) async fn show(Seller(desk): Seller, number: Path<String>) -> PageResult {
+    let mut order = load(&desk.shop, &number).await?;
+    let done = desk.request.query_string().strip_prefix("done=").and_then(Done::from_name);
     // A step has just reviewed the payment.
     let is_reviewed =
-        !matches!(done, Some(Done::Step(_))) && shop.orders.online_payments.review(&mut order).await.is_ok();
-    let (order, failure) = Box::pin(shop.orders.online_payments.follow_payment(order)).await;
-    let failure = failure.or_else(|| shop.orders.payments.unreadable_answers().remove(&order.number));
-    Ok(render(&shop, &request, &session, &order, Occasion::Visit { done, failure, is_reviewed }).await)
+        !matches!(done, Some(Done::Step(_))) && desk.shop.orders.online_payments.review(&mut order).await.is_ok();
+    let (order, failure) = Box::pin(desk.shop.orders.online_payments.follow_payment(order)).await;
+    let failure = failure.or_else(|| desk.shop.orders.payments.unreadable_answers().remove(&order.number));
+    Ok(render(&desk, &order, Occasion::Visit { done, failure, is_reviewed }).await)
 }
 
 /// Shows an invoice or a credit note.
-pub(crate) async fn document(
-    _: Seller,
-    shop: Data<Shop>,
-    path: Path<(String, String)>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &path.0).await?;
-    document::render(&shop, &request, &order, &href(&order), &path.1).await
+pub(crate) async fn document(Seller(desk): Seller, path: Path<(String, String)>) -> PageResult {
+    let order = load(&desk.shop, &path.0).await?;
+    document::render(&desk.shop, &desk.request, &order, &href(&order), &path.1).await
 }
 
 /// Redirects to the changed order, or shows it with the reason why it was not changed.
 pub(super) async fn show_result(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
+    desk: &Desk,
     number: &str,
     changed: Result<Order, impl Into<Rejection>>,
     done: Done,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     match changed {
         Ok(order) => {
             let done = done.name();
-            tracing::info!(operator = session.name(), who = %session.who(), number = %order.number, done, "an order was changed at the desk");
+            tracing::info!(operator = desk.session.name(), who = %desk.who(), number = %order.number, done, "an order was changed at the desk");
             Ok(see_other(&format!("{}?done={done}", href(&order))))
         }
-        Err(rejection) => show_rejection(shop, request, session, number, rejection.into()).await,
+        Err(rejection) => show_rejection(desk, number, rejection.into()).await,
     }
 }
 
 /// Shows the order as it is now, with the reason why it was not changed.
-pub(super) async fn show_rejection(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    number: &str,
-    rejection: Rejection,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(shop, number).await?;
-    Ok(render(shop, request, session, &order, Occasion::Rejection(rejection)).await)
+pub(super) async fn show_rejection(desk: &Desk, number: &str, rejection: Rejection) -> PageResult {
+    let order = load(&desk.shop, number).await?;
+    Ok(render(desk, &order, Occasion::Rejection(rejection)).await)
 }
 
-async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    order: &Order,
-    occasion: Occasion,
-) -> HttpResponse {
-    let texts = visitor::texts(request);
+async fn render(desk: &Desk, order: &Order, occasion: Occasion) -> HttpResponse {
+    let shop = &desk.shop;
+    let texts = desk.texts;
     let (lines, books, customer, mut tracking, document_warnings) = Box::pin(futures::future::join5(
         OrderLine::all(shop, texts, order),
         shop.order_reader.books(order),
         shop.order_reader.customer(order),
         TrackingFields::from_order(shop, order),
-        document_warnings::for_order(shop, texts, order),
+        document_warnings::for_order(desk, order),
     ))
     .await;
     let customer = customer.as_ref();
@@ -234,7 +207,7 @@ async fn render(
         Occasion::Visit { done, failure, .. } => (
             StatusCode::OK,
             match done {
-                Some(done) => done.notice(shop, texts, order, customer).await,
+                Some(done) => done.notice(desk, order, customer).await,
                 None => None,
             },
             failure,
@@ -258,13 +231,12 @@ async fn render(
     let next_return =
         returns.iter().position(|form| next == NextAction::TakeBack(form.item)).map(|nth| returns.remove(nth));
     let withdrawals = WithdrawalSection::new(texts, &settings, order, &lines);
-    let history = History { shop, texts, times: &times, order, customer, lines: &lines };
+    let history = History { desk, times: &times, order, customer, lines: &lines };
     let (history, conflicts) = (history.entries(), history.unchecked_conflicts());
     let items: Vec<ItemRow> =
         lines.into_iter().zip(&books).map(|(line, book)| ItemRow::new(texts, order, line, book.as_deref())).collect();
     let page = OrderPage {
-        frame: frame(request, texts.order_name(order)),
-        desk: DeskFrame::new(shop, session, Section::Orders),
+        frame: desk.frame(Section::Orders, texts.order_name(order)),
         order,
         href: href(order),
         number: order.number.short(),
@@ -276,21 +248,21 @@ async fn render(
         document_warnings,
         steps: steps(texts, &times, order),
         next,
-        split: SplitPart::load(shop, texts, order).await,
-        shelf_books: ShelfBooks::load(shop, texts, order).await,
+        split: SplitPart::load(desk, order).await,
+        shelf_books: ShelfBooks::load(desk, order).await,
         conflicts,
-        notes: Notes::load(shop, texts, &times, order, typed_note).await,
+        notes: Notes::load(desk, &times, order, typed_note).await,
         step_button: StepButton::new(texts, order, next),
         tracking,
         can_keep: uncollected::reminder_ms(order).or_else(|| uncollected::lapse_ms(order)).is_some(),
         has_tax: items.iter().any(|item| !item.tax.is_empty()),
         items,
         totals: Totals::from_order(texts, &shop.currency, order),
-        tax: TaxPart::new(shop, texts, order),
-        customer: CustomerCard::new(shop, texts, order, customer).await,
-        upkeep: Upkeep::new(shop, texts, order),
-        payments: Payments::new(shop, texts, &times, order, next),
-        online: OnlinePart::new(shop, texts, order, failure.as_ref(), is_reviewed),
+        tax: TaxPart::new(desk, order),
+        customer: CustomerCard::new(desk, order, customer).await,
+        upkeep: Upkeep::new(desk, order),
+        payments: Payments::new(desk, &times, order, next),
+        online: OnlinePart::new(desk, order, failure.as_ref(), is_reviewed),
         next_return,
         returns,
         withdrawals,

@@ -1,12 +1,12 @@
 //! Tells staff why a document waits, or has no PDF file.
 
+use crate::access::Desk;
 use crate::setup;
 use document_text::MissingCharacters;
 use domain::OrderNumber;
 use domain::billing::Hold;
 use domain::order::Order;
 use settings::Setting;
-use shop::Shop;
 use text::Texts;
 
 /// Maximum characters that a warning names.
@@ -20,35 +20,35 @@ pub(super) struct DocumentWarning {
 }
 
 /// Returns the warnings about the documents of an order.
-pub(super) async fn for_order(shop: &Shop, texts: Texts, order: &Order) -> Vec<DocumentWarning> {
+pub(super) async fn for_order(desk: &Desk, order: &Order) -> Vec<DocumentWarning> {
     let mut warnings = Vec::new();
     match order.document_hold() {
         Some((_, Hold::ShopDetails)) => {
-            let missing = setup::document_warnings(&shop.settings.current(), texts).into_iter();
+            let missing = setup::document_warnings(&desk.shop.settings.current(), desk.texts).into_iter();
             warnings.extend(missing.map(|one| DocumentWarning { text: one.text, setting: Some(one.setting) }));
         }
         Some((_, Hold::Customer)) => {
-            warnings.push(DocumentWarning { text: texts.desk_documents().needs_customer().into(), setting: None });
+            warnings.push(DocumentWarning { text: desk.texts.desk_documents().needs_customer().into(), setting: None });
         }
         None => (),
     }
-    warnings.extend(
-        address_warning(shop, texts, order).await.map(|text| DocumentWarning { text: text.into(), setting: None }),
-    );
-    if let Some(missing) = shop.orders.documents.missing_characters(order).await {
-        warnings.push(DocumentWarning { text: font_warning(texts, &[order.number], &missing), setting: None });
+    warnings
+        .extend(address_warning(desk, order).await.map(|text| DocumentWarning { text: text.into(), setting: None }));
+    if let Some(missing) = desk.shop.orders.documents.missing_characters(order).await {
+        warnings.push(DocumentWarning { text: font_warning(desk.texts, &[order.number], &missing), setting: None });
     }
     warnings
 }
 
 /// Says what to do about an invoice that needs the buyer's address, and lacks it.
-async fn address_warning(shop: &Shop, texts: Texts, order: &Order) -> Option<&'static str> {
+async fn address_warning(desk: &Desk, order: &Order) -> Option<&'static str> {
+    let shop = &desk.shop;
     let settings = shop.settings.current();
     let cents = Some(order.payable_amounts().total_cents()).filter(|cents| settings.needs_buyer_address(*cents))?;
     if order.invoice().is_none() {
         return settings
             .lacks_buyer_address(&shop.order_reader.customer(order).await?, cents)
-            .then(|| texts.duties().add_address());
+            .then(|| desk.texts.duties().add_address());
     }
     let recipient = shop
         .orders
@@ -56,13 +56,13 @@ async fn address_warning(shop: &Shop, texts: Texts, order: &Order) -> Option<&'s
         .recipient(order_rules::corrections::open_invoice(order).ok()?.letterhead.address)
         .await
         .ok()?;
-    (!recipient.has_postal_address()).then(|| texts.duties().correct_address())
+    (!recipient.has_postal_address()).then(|| desk.texts.duties().correct_address())
 }
 
 /// Returns the alarm about all orders whose documents lack a font.
-pub(crate) async fn font_alarm(shop: &Shop, texts: Texts) -> Option<String> {
-    let (numbers, missing) = shop.orders.documents.orders_without_font().await?;
-    Some(font_warning(texts, &numbers, &missing))
+pub(crate) async fn font_alarm(desk: &Desk) -> Option<String> {
+    let (numbers, missing) = desk.shop.orders.documents.orders_without_font().await?;
+    Some(font_warning(desk.texts, &numbers, &missing))
 }
 
 fn font_warning(texts: Texts, orders: &[OrderNumber], missing: &MissingCharacters) -> String {

@@ -3,9 +3,9 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::{Done, Rejection};
-use crate::access::SellerForm;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::access::{Desk, SellerForm};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::tax::{Exemption, Taxes};
@@ -13,11 +13,7 @@ use domain::{Fulfilment, ProblemKind};
 use order_rules::events::with_event;
 use serde::Deserialize;
 use settings::Setting;
-use shop::Shop;
-use text::Texts;
-use web::failure::PageRefusal;
 use web::field::Choice;
-use web::visitor;
 
 /// The part of an order's page about its tax.
 pub(super) struct TaxPart {
@@ -32,7 +28,8 @@ pub(super) struct TaxPart {
 }
 
 impl TaxPart {
-    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
+    pub(super) fn new(desk: &Desk, order: &Order) -> Self {
+        let texts = desk.texts;
         let taxes = order.taxes();
         let is_open =
             order.invoice().is_none() && order.fulfilment() != Fulfilment::Cancelled && !order.is_counter_sale();
@@ -42,8 +39,8 @@ impl TaxPart {
         };
         let reasons = [None]
             .into_iter()
-            .chain(shop.settings.current().order_exemptions(taxes.is_added).iter().copied().map(Some));
-        let has_tax = !taxes.rates.is_empty() || !shop.settings.current().text(Setting::Vat).is_empty();
+            .chain(desk.shop.settings.current().order_exemptions(taxes.is_added).iter().copied().map(Some));
+        let has_tax = !taxes.rates.is_empty() || !desk.shop.settings.current().text(Setting::Vat).is_empty();
         Self {
             choices: if is_open && has_tax { reasons.map(choice).collect() } else { Vec::new() },
             hint: if taxes.is_added {
@@ -52,8 +49,8 @@ impl TaxPart {
                 texts.tax().exemption_keeps_total()
             },
             refund: tax_paid_online(order)
-                .map(|cents| texts.desk_online().will_refund_tax(texts.money(cents, &shop.currency))),
-            warning: missing_rate(shop, texts, order, &taxes).filter(|_| is_open),
+                .map(|cents| texts.desk_online().will_refund_tax(texts.money(cents, &desk.shop.currency))),
+            warning: missing_rate(desk, order, &taxes).filter(|_| is_open),
         }
     }
 }
@@ -66,14 +63,14 @@ fn tax_paid_online(order: &Order) -> Option<u64> {
 }
 
 /// The invoice takes the rates of its day, so a rate that has been added since the sale counts.
-fn missing_rate(shop: &Shop, texts: Texts, order: &Order, taxes: &Taxes) -> Option<String> {
-    let settings = shop.settings.current();
-    let own_rates = settings.pricing.taxes(None, settings.today(), &shop.currency).rates;
+fn missing_rate(desk: &Desk, order: &Order, taxes: &Taxes) -> Option<String> {
+    let settings = desk.shop.settings.current();
+    let own_rates = settings.pricing.taxes(None, settings.today(), &desk.shop.currency).rates;
     let mut classes = order.open_lines().map(|line| taxes.class(line.item));
     let class = classes.find(|class| !taxes.rates.contains_key(class) && !own_rates.contains_key(class))?;
     let matters = !taxes.is_added && !taxes.rates.is_empty() && taxes.exemption.is_none();
     let country = settings.country().filter(|_| matters)?;
-    Some(texts.tax().class_without_rate(&class, country))
+    Some(desk.texts.tax().class_without_rate(&class, country))
 }
 
 #[derive(Default, Deserialize)]
@@ -83,27 +80,21 @@ pub(crate) struct ExemptionForm {
     reason: String,
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<ExemptionForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let texts = visitor::texts(&request);
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<ExemptionForm>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     let reason = Exemption::ALL.into_iter().find(|reason| reason.as_str() == form.reason);
     let needs_vat_number = reason.is_some_and(Exemption::needs_vat_number);
     let result = if reason.is_none() && !form.reason.is_empty() {
-        Err(Rejection::invalid(texts.tax().unknown_reason()))
+        Err(Rejection::invalid(desk.texts.tax().unknown_reason()))
     } else if needs_vat_number
-        && shop.order_reader.customer(&order).await.is_none_or(|customer| customer.vat_number.is_none())
+        && desk.shop.order_reader.customer(&order).await.is_none_or(|customer| customer.vat_number.is_none())
     {
-        Err(Rejection::conflict(texts.tax().needs_vat_number()))
+        Err(Rejection::conflict(desk.texts.tax().needs_vat_number()))
     } else {
-        shop.orders.documents.exempt(&order, reason, session.who()).await.map_err(|problem| match problem.kind {
-            ProblemKind::OrderChanged => Rejection::conflict(texts.tax().has_invoice()),
+        desk.shop.orders.documents.exempt(&order, reason, desk.who()).await.map_err(|problem| match problem.kind {
+            ProblemKind::OrderChanged => Rejection::conflict(desk.texts.tax().has_invoice()),
             _ => problem.into(),
         })
     };
-    show_result(&shop, &request, &session, &number, result, Done::Taxed).await
+    show_result(&desk, &number, result, Done::Taxed).await
 }

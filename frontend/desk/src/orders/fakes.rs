@@ -4,11 +4,9 @@ use super::blocked_senders::Tally;
 use super::bulk::selection::{CONCURRENCY, SelectionQuery, format_numbers};
 use super::list::query::ListQuery;
 use super::row::OrderRow;
-use crate::access::{Seller, SellerForm};
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber, Problem};
@@ -17,16 +15,13 @@ use order_rules::search::SENDER_PREFIX;
 use order_rules::unpaid::{is_fake, may_be_fake};
 use serde::Deserialize;
 use serve::clock;
-use serve::input::parse_pairs;
 use settings::blocked_senders::BLOCK_DAYS;
 use shop::Shop;
 use shop::order_reader::listing::{ListedOrder, OrderFilter, Page, Tab};
 use shop::orders::fakes::{block_email, block_networks, common_email};
 use std::collections::{BTreeMap, BTreeSet};
-use text::{Link, Texts};
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use text::Link;
+use web::page::{private_page, see_other};
 
 pub(crate) const PATH: &str = "/desk/orders/fake";
 /// Maximum orders of one form.
@@ -41,8 +36,7 @@ const MAX_NAMED: usize = 20;
 #[derive(Template)]
 #[template(path = "pages/desk/fake_orders.html")]
 struct FakeOrdersPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: String,
     senders: Vec<Sender>,
     /// The address of the same page with all orders ticked; `None` if they are.
@@ -132,26 +126,22 @@ pub(crate) fn href(list: &ListQuery) -> String {
 }
 
 /// Lists the orders that would be cancelled, and asks for confirmation.
-pub(crate) async fn confirm(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let words = texts.desk_fakes();
-    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
+pub(crate) async fn confirm(Seller(desk): Seller) -> PageResult {
+    let shop = &desk.shop;
+    let words = desk.texts.desk_fakes();
+    let SelectionQuery { numbers, back } = SelectionQuery::parse(desk.texts, desk.request.query_string())?;
     // A filter alone, such as that of the alarm, finds the orders of real customers too.
-    let Ticks { all } = parse_pairs(request.query_string().as_bytes())?;
+    let Ticks { all } = desk.query()?;
     let are_ticked = all || !numbers.is_empty() || !back.search.is_empty();
     let mut matches = Matches::default();
     if numbers.is_empty() {
-        matches = Matches::from_list(&shop, &back).await?;
+        matches = Matches::from_list(shop, &back).await?;
     } else {
-        matches.add(with_second_orders(&shop, load(&shop, numbers).await?).await);
+        matches.add(with_second_orders(shop, load(shop, numbers).await?).await);
     }
     let count = matches.orders.len() as u64;
     let title = match count {
-        0 => texts.desk_bulk().nothing_to_cancel().into(),
+        0 => desk.texts.desk_bulk().nothing_to_cancel().into(),
         _ if are_ticked => words.title(count),
         _ => words.which_are_fakes().into(),
     };
@@ -161,17 +151,16 @@ pub(crate) async fn confirm(
         (!matches.real.is_empty()).then(|| words.real_orders(matches.real.len() as u64, real)),
         matches.has_more.then(|| words.more_orders().into()),
     ];
-    let senders = by_sender(&shop, texts, &matches.orders).await;
-    let same_sender = same_sender(&shop, senders.last().and_then(|sender| sender.code.clone()), &matches.orders).await;
+    let senders = by_sender(&desk, &matches.orders).await;
+    let same_sender = same_sender(shop, senders.last().and_then(|sender| sender.code.clone()), &matches.orders).await;
     let page = FakeOrdersPage {
-        frame: frame(&request, &title),
-        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        frame: desk.frame(Section::Orders, &title),
         title,
         senders,
         tick_all: (!are_ticked).then(|| format!("{}&all=true", href(&back))),
         remarks: remarks.into_iter().flatten().collect(),
         same_sender: same_sender.map(|(list, count)| Link::new(href(&list), words.same_sender(count))),
-        can_block: can_block(&shop),
+        can_block: can_block(shop),
         block_email: common_email(&matches.orders).map(|email| words.block_email(email.as_str(), BLOCK_DAYS)),
         back,
     };
@@ -201,15 +190,15 @@ fn can_block(shop: &Shop) -> bool {
 }
 
 /// Groups orders by their network address, so that a real customer among the fakes stands out. The largest group comes last.
-async fn by_sender(shop: &Shop, texts: Texts, orders: &[ListedOrder]) -> Vec<Sender> {
-    let codes = stream::iter(orders).map(|listed| shop.orders.sender_of(&listed.order)).buffered(CONCURRENCY);
+async fn by_sender(desk: &Desk, orders: &[ListedOrder]) -> Vec<Sender> {
+    let codes = stream::iter(orders).map(|listed| desk.shop.orders.sender_of(&listed.order)).buffered(CONCURRENCY);
     let codes: Vec<_> = codes.collect().await;
     let mut groups: BTreeMap<Option<String>, Vec<OrderRow>> = BTreeMap::new();
-    for (code, row) in codes.into_iter().zip(OrderRow::all(shop, texts, orders).await) {
+    for (code, row) in codes.into_iter().zip(OrderRow::all(desk, orders).await) {
         groups.entry(code.ok().flatten()).or_default().push(row);
     }
     let sender = |(code, rows): (Option<String>, Vec<OrderRow>)| {
-        let (words, count) = (texts.desk_fakes(), rows.len() as u64);
+        let (words, count) = (desk.texts.desk_fakes(), rows.len() as u64);
         let heading = if code.is_some() { words.from_one_address(count) } else { words.from_unknown_address(count) };
         Sender { code, heading, rows }
     };
@@ -231,12 +220,8 @@ async fn same_sender(shop: &Shop, code: Option<String>, shown: &[ListedOrder]) -
 }
 
 /// Cancels the ticked orders. The form can be sent again.
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
+    let texts = desk.texts;
     let values = |name: &'static str| fields.iter().filter(move |(field, _)| field == name).map(|(_, value)| value);
     let back = ListQuery::parse(texts, values("back").next().map_or("", String::as_str))?;
     let numbers_in = |name| {
@@ -245,18 +230,18 @@ pub(crate) async fn submit(
         numbers.ok_or_else(|| Problem::invalid(name, texts.desk_bulk().invalid_selection(MAX_ORDERS)))
     };
     let (numbers, senders) = (numbers_in("order")?, numbers_in("block_network")?);
-    let mut fakes = load(&shop, numbers.iter().copied()).await?;
+    let mut fakes = load(&desk.shop, numbers.iter().copied()).await?;
     fakes.retain(|listed| may_be_fake(&listed.order) || is_fake(&listed.order));
     // First, so that a bot can't take the freed copies again.
     if !senders.is_empty() {
-        block_networks(&shop, &load(&shop, senders.iter().copied()).await?).await?;
+        block_networks(&desk.shop, &load(&desk.shop, senders.iter().copied()).await?).await?;
     }
     if values("block_email").next().is_some() {
-        block_email(&shop, &fakes).await?;
+        block_email(&desk.shop, &fakes).await?;
     }
     let (open, earlier): (Vec<_>, Vec<_>) = fakes.into_iter().partition(|listed| may_be_fake(&listed.order));
-    let cancelled = earlier.len() + shop.orders.cancel_as_fakes(&open, session.who()).await;
-    tracing::info!(operator = session.name(), who = %session.who(), cancelled, "fake orders were cancelled at the desk");
+    let cancelled = earlier.len() + desk.shop.orders.cancel_as_fakes(&open, desk.who()).await;
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), cancelled, "fake orders were cancelled at the desk");
     Ok(see_other(&Tally { cancelled, kept: numbers.len() - cancelled, has_blocked: !senders.is_empty() }.href(&back)))
 }
 

@@ -4,6 +4,7 @@ use super::correction::preview::describe_credit;
 use super::steps::step_name;
 use super::times::Times;
 use super::{online, payments, recipient, withdrawal};
+use crate::access::Desk;
 use domain::draw::{BalanceEvent, Draw};
 use domain::event::{Disposal, Event, EventKind, Mail, MailOutcome};
 use domain::order::Order;
@@ -15,8 +16,6 @@ use order_rules::tasks::enclosures::enclosed;
 use order_rules::tasks::is_repeatable;
 use public_api::customer::Customer;
 use settings::payment_method;
-use shop::Shop;
-use text::Texts;
 use text::formats::Moment;
 use web::order_lines::OrderLine;
 
@@ -33,8 +32,7 @@ pub(super) struct Entry {
 
 /// What the entries are made from.
 pub(super) struct History<'a> {
-    pub(super) shop: &'a Shop,
-    pub(super) texts: Texts,
+    pub(super) desk: &'a Desk,
     pub(super) times: &'a Times,
     pub(super) order: &'a Order,
     pub(super) customer: Option<&'a Customer>,
@@ -75,7 +73,8 @@ impl History<'_> {
     }
 
     fn sale(&self) -> Entry {
-        let Self { texts, order, customer, .. } = *self;
+        let Self { desk, order, customer, .. } = *self;
+        let texts = desk.texts;
         let name = customer.map(|customer| customer.name.as_str().to_owned());
         let payment =
             order.terms.as_ref().map(|terms| payment_method::label(terms.payment, terms.handover, texts).to_owned());
@@ -84,7 +83,8 @@ impl History<'_> {
     }
 
     fn step(&self, step: &FulfilmentStep) -> Option<Entry> {
-        let Self { texts, order, .. } = *self;
+        let Self { desk, order, .. } = *self;
+        let texts = desk.texts;
         let customer = || texts.desk_orders().customer().to_owned();
         if let Some(item) = step.cancelled_line {
             let is_moved = order.split_lines().iter().any(|line| line.item == item && line.remaining == step.remaining);
@@ -105,7 +105,7 @@ impl History<'_> {
     }
 
     fn describe_waiting(&self, step: WaitingStep) -> Option<String> {
-        let words = self.texts.desk_waiting();
+        let words = self.desk.texts.desk_waiting();
         Some(match step {
             WaitingStep::Fill(Fill { item, units: 0, total, .. }) => words.fill_corrected(total, self.title(item)),
             WaitingStep::Shortage(Shortage { item, replaced: 0, present, .. }) => {
@@ -116,14 +116,15 @@ impl History<'_> {
                 Some(_) => words.filled(units, self.title(item)),
                 None => words.reserved(units, self.title(item)),
             },
-            WaitingStep::Release(_) => self.texts.waiting().books_here().into(),
+            WaitingStep::Release(_) => self.desk.texts.waiting().books_here().into(),
         })
     }
 
     fn event(&self, event: &Event) -> Option<Entry> {
+        let texts = self.desk.texts;
         if let EventKind::Online(payment_event) = &event.kind {
             let online::EventLine { what, reference } =
-                online::describe(self.texts, &self.shop.currency, payment_event)?;
+                online::describe(texts, &self.desk.shop.currency, payment_event)?;
             return Some(self.entry(event.at_ms, what, [reference, event.by.to_string()]));
         }
         let what = match &event.kind {
@@ -133,17 +134,15 @@ impl History<'_> {
         let EventKind::Mailed(mail, MailOutcome::Accepted, detail) = &event.kind else {
             return Some(self.entry(event.at_ms, what, [event.by.to_string()]));
         };
-        let words = self.texts.desk_order_page();
+        let words = texts.desk_order_page();
         // Only the present address is known.
         let is_current = detail.customer_edit == self.order.email_edit_number();
         let to = self.customer.filter(|_| is_current).map(|customer| words.to(customer.email_text()));
-        let documents: Vec<String> = enclosed(self.order, *mail)
-            .into_iter()
-            .map(|document| document_text::title(self.texts, document))
-            .collect();
+        let documents: Vec<String> =
+            enclosed(self.order, *mail).into_iter().map(|document| document_text::title(texts, document)).collect();
         let with = (!documents.is_empty()).then(|| words.with(documents.join(", ")));
         let can_repeat =
-            to.is_some() && self.shop.settings.current().sender().is_some() && is_repeatable(self.order, *mail);
+            to.is_some() && self.desk.shop.settings.current().sender().is_some() && is_repeatable(self.order, *mail);
         Some(Entry {
             repeatable_ms: can_repeat.then_some(event.at_ms),
             ..self.entry(event.at_ms, what, to.into_iter().chain(with))
@@ -151,7 +150,8 @@ impl History<'_> {
     }
 
     fn describe_balance(&self, event: BalanceEvent, at_ms: u64) -> Option<String> {
-        let Self { texts, order, .. } = *self;
+        let Self { desk, order, .. } = *self;
+        let texts = desk.texts;
         let words = texts.desk_gift_cards();
         let booking = order.bookings().into_iter().find(|one| one.at_ms == at_ms && one.draw.is_some());
         let name = |draw: Draw| {
@@ -159,7 +159,7 @@ impl History<'_> {
         };
         Some(match event {
             BalanceEvent::Drawn(_) | BalanceEvent::Returned(..) => {
-                payments::describe(texts, &self.shop.currency, booking?.booking)
+                payments::describe(texts, &desk.shop.currency, booking?.booking)
             }
             BalanceEvent::Refused(draw, _) => order.refusal_of(draw).map(|_| words.was_refused(name(draw)))?,
             BalanceEvent::Undone(key) => {
@@ -176,8 +176,9 @@ impl History<'_> {
 
     /// Returns `None` for an event that is described elsewhere or shown by other entries, or that is no news for staff.
     fn describe(&self, event: &EventKind) -> Option<String> {
-        let Self { texts, order, .. } = *self;
-        let currency: &str = &self.shop.currency;
+        let Self { desk, order, .. } = *self;
+        let texts = desk.texts;
+        let currency: &str = &desk.shop.currency;
         let words = texts.desk_order_page();
         let subject = |mail: &Mail| texts.mail_wording(*mail).subject;
         Some(match event {

@@ -9,11 +9,9 @@ pub(crate) mod table;
 
 use super::bulk::outcome::Outcome;
 use super::{search, work_lists};
-use crate::access::Seller;
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::{Desk, Seller};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
 use domain::calendar::Zone;
@@ -22,21 +20,16 @@ use pager::{Pager, Sequence};
 use query::{HANDOVERS, ListQuery, PAGE_SIZE, PAYMENTS, PERIODS, handover_value, payment_value};
 use serde::Deserialize;
 use serve::clock;
-use serve::input::parse_pairs;
-use shop::Shop;
 use shop::order_reader::listing::{Counts, HandoverFilter, PaymentFilter, Tab};
 use table::{OrderTable, read_page};
 use text::{Texts, TitledText};
-use web::failure::PageRefusal;
 use web::field::Choice;
-use web::page::{Frame, private_page, title_of};
-use web::visitor;
+use web::page::{private_page, title_of};
 
 #[derive(Template)]
 #[template(path = "pages/desk/orders.html")]
 struct OrdersPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     query: ListQuery,
     tabs: Vec<TabLink>,
     /// The name and the value of the parameter that keeps the tab when filters are applied.
@@ -84,25 +77,21 @@ struct NumberQuery {
     number: String,
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let NumberQuery { number } = parse_pairs(request.query_string().as_bytes())?;
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let texts = desk.texts;
+    let NumberQuery { number } = desk.query()?;
     if !number.trim().is_empty() {
-        return Ok(search::open(&shop, &request, &session, number.trim()).await?);
+        return Ok(search::open(&desk, number.trim()).await?);
     }
-    let mut query = ListQuery::parse(texts, request.query_string())?;
-    let outcome = Outcome::parse(texts, request.query_string())?;
+    let mut query = ListQuery::parse(texts, desk.request.query_string())?;
+    let outcome = Outcome::parse(texts, desk.request.query_string())?;
     if !query.search.is_empty() {
-        return Ok(search::show(&shop, &request, &session, query, outcome).await?);
+        return Ok(search::show(&desk, query, outcome).await?);
     }
-    let (table, counts) = futures::join!(load_table(&shop, texts, &mut query), shop.order_reader.counts());
+    let (table, counts) = futures::join!(load_table(&desk, &mut query), desk.shop.order_reader.counts());
     let table = table?;
     let book = match query.book {
-        Some(item) => Some(texts.desk_lists().with_book(title_of(&shop, texts, item).await)),
+        Some(item) => Some(texts.desk_lists().with_book(title_of(&desk.shop, texts, item).await)),
         None => None,
     };
     let title = match query.tab {
@@ -110,34 +99,33 @@ pub(crate) async fn show(
         tab => format!("{} · {}", work_lists::heading(texts, tab), texts.desk().orders()),
     };
     let page = OrdersPage {
-        frame: frame(&request, title),
-        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        frame: desk.frame(Section::Orders, title),
         tabs: tabs(texts, query.tab, counts.ok().as_ref()),
         tab_parameter: work_lists::parameter(query.tab),
         filters: filters(texts, &query),
         book,
         unfiltered: query.has_filters().then(|| work_lists::href(query.tab)),
-        sequence: sequence(texts, table.pager.sequence, shop.settings.current().zone()),
+        sequence: sequence(texts, table.pager.sequence, desk.shop.settings.current().zone()),
         empty: empty_text(texts, &query),
         outcome,
         export: query.at_page(1).parameters(),
         offers_picking: query.tab == Tab::ToPack && !table.rows.is_empty(),
-        has_blocked_senders: !shop.settings.current().blocked_senders(clock::now_ms()).is_empty(),
+        has_blocked_senders: !desk.shop.settings.current().blocked_senders(clock::now_ms()).is_empty(),
         table,
         query,
     };
     Ok(private_page(StatusCode::OK, &page))
 }
 
-async fn load_table(shop: &Shop, texts: Texts, query: &mut ListQuery) -> Result<OrderTable, Problem> {
+async fn load_table(desk: &Desk, query: &mut ListQuery) -> Result<OrderTable, Problem> {
     if query.cursor.is_some() {
-        let (part, next) = latest::load(shop, query, PAGE_SIZE).await?;
-        let table = OrderTable::new(shop, texts, query, &part).await;
+        let (part, next) = latest::load(&desk.shop, query, PAGE_SIZE).await?;
+        let table = OrderTable::new(desk, query, &part).await;
         return Ok(OrderTable { pager: Pager::from_cursor(query, next), ..table });
     }
-    let filter = query.filter(shop.settings.current().zone(), clock::now_ms());
-    let part = read_page(query, async |page| shop.order_reader.list(&filter, page).await).await?;
-    Ok(OrderTable::new(shop, texts, query, &part).await)
+    let filter = query.filter(desk.shop.settings.current().zone(), clock::now_ms());
+    let part = read_page(query, async |page| desk.shop.order_reader.list(&filter, page).await).await?;
+    Ok(OrderTable::new(desk, query, &part).await)
 }
 
 /// Returns the usual tabs, and that of uneven online payments if there are any. Any other list has a tab before them while it

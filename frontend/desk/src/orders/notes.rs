@@ -4,20 +4,16 @@ use super::detail::show_result;
 use super::load;
 use super::outcome::{Done, Rejection};
 use super::times::Times;
-use crate::access::SellerForm;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::access::{Desk, SellerForm};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::customer::CustomerId;
 use domain::order::Order;
 use order_rules::events::takes_notes;
 use serde::Deserialize;
-use shop::Shop;
 use shop::order_reader::notes::{MAX_NOTE_CHARS, NoteText, StaffNote};
-use text::Texts;
 use text::formats::Moment;
 use uuid::Uuid;
-use web::failure::PageRefusal;
-use web::visitor;
 
 /// The content of `parts/desk_order_notes.html`.
 pub(super) struct Notes {
@@ -37,18 +33,18 @@ pub(super) struct NoteRow {
 
 impl Notes {
     /// Returns `None` if the order takes no notes.
-    pub(super) async fn load(shop: &Shop, texts: Texts, times: &Times, order: &Order, typed: String) -> Option<Self> {
+    pub(super) async fn load(desk: &Desk, times: &Times, order: &Order, typed: String) -> Option<Self> {
         if !takes_notes(order) {
             return None;
         }
         let row = |StaffNote { id, event, text }: StaffNote<'_>| NoteRow {
             id,
-            text: text.map_or_else(|| texts.desk_order_page().note_unreadable().into(), String::from),
+            text: text.map_or_else(|| desk.texts.desk_order_page().note_unreadable().into(), String::from),
             by: event.by.to_string(),
             when: times.at(order.clock_ms(event.at_ms)),
         };
         Some(Self {
-            rows: shop.order_reader.notes(order).await.into_iter().map(row).collect(),
+            rows: desk.shop.order_reader.notes(order).await.into_iter().map(row).collect(),
             draft: Uuid::new_v4(),
             typed,
         })
@@ -62,22 +58,18 @@ pub(crate) struct NoteForm {
     text: String,
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<NoteForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let texts = visitor::texts(&request);
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<NoteForm>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     let result = match NoteText::from_input(&form.text) {
-        Ok(Some(text)) => shop.orders.add_note(&order, form.draft, &text, session.who()).await.map_err(Rejection::from),
+        Ok(Some(text)) => {
+            desk.shop.orders.add_note(&order, form.draft, &text, desk.who()).await.map_err(Rejection::from)
+        }
         Ok(None) | Err(_) => {
-            Err(Rejection::invalid(texts.desk_order_page().invalid_note(texts.number(MAX_NOTE_CHARS as u64))))
+            Err(Rejection::invalid(desk.texts.desk_order_page().invalid_note(desk.texts.number(MAX_NOTE_CHARS as u64))))
         }
     };
     let result = result.map_err(|rejection| Rejection::Note(form.text, Box::new(rejection)));
-    show_result(&shop, &request, &session, &number, result, Done::Noted).await
+    show_result(&desk, &number, result, Done::Noted).await
 }
 
 #[derive(Deserialize)]
@@ -86,13 +78,8 @@ pub(crate) struct RemovalForm {
     note: CustomerId,
 }
 
-pub(crate) async fn remove(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<RemovalForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let result = shop.orders.remove_note(&order, form.note, session.who()).await;
-    show_result(&shop, &request, &session, &number, result, Done::NoteRemoved).await
+pub(crate) async fn remove(SellerForm(desk, form): SellerForm<RemovalForm>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
+    let result = desk.shop.orders.remove_note(&order, form.note, desk.who()).await;
+    show_result(&desk, &number, result, Done::NoteRemoved).await
 }

@@ -3,6 +3,7 @@
 use super::online_refund::{RefundState, current_obstacle, explain};
 use super::outcome::Rejection;
 use super::payments;
+use crate::access::Desk;
 use domain::Fulfilment;
 use domain::booking::{Booking, Direction, Method};
 use domain::online_payment::provider::Failure;
@@ -40,17 +41,18 @@ pub(super) struct AwaitedPayment {
 }
 
 impl OnlinePart {
-    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order, failure: Option<&Failure>, is_reviewed: bool) -> Self {
+    pub(super) fn new(desk: &Desk, order: &Order, failure: Option<&Failure>, is_reviewed: bool) -> Self {
+        let texts = desk.texts;
         let awaited = || AwaitedPayment {
-            amount: texts.money(order.sold_cents(), &shop.currency),
-            outlook: outlook(shop, texts, order),
+            amount: texts.money(order.sold_cents(), &desk.shop.currency),
+            outlook: outlook(desk, order),
         };
         Self {
             awaited: online_payment::is_awaited(order).then(awaited),
-            refund: RefundState::new(texts, &shop.currency, order),
+            refund: RefundState::new(texts, &desk.shop.currency, order),
             lost_session: online_payment::lost_session(order).map(ToString::to_string),
             test_warning: test_warning(texts, order).filter(|_| has_test_money(order)),
-            warnings: warnings(texts, &shop.currency, order, is_reviewed),
+            warnings: warnings(texts, &desk.shop.currency, order, is_reviewed),
             trouble: failure.map(|failure| match current_obstacle(order) {
                 Some(_) => texts.desk_online().refunds_not_read().into(),
                 None => trouble(texts, &order.number.short(), failure),
@@ -83,17 +85,18 @@ fn test_warning(texts: Texts, order: &Order) -> Option<&'static str> {
     }
 }
 
-fn outlook(shop: &Shop, texts: Texts, order: &Order) -> String {
+fn outlook(desk: &Desk, order: &Order) -> String {
+    let texts = desk.texts;
     let words = texts.desk_online();
     match advance_payment::deadline_ms(order) {
         _ if advance_payment::is_deadline_lifted(order) => texts.desk_waiting().deadline_lifted().into(),
         Some(deadline_ms)
             if online_payment::rounds::apply_to(order) && online_payment::is_payable(order, clock::trusted_ms()) =>
         {
-            texts.desk_waiting().payable_until(texts.day(shop.settings.current().zone().day(deadline_ms - 1)))
+            texts.desk_waiting().payable_until(texts.day(desk.shop.settings.current().zone().day(deadline_ms - 1)))
         }
         Some(deadline_ms) if online_payment::is_payable(order, clock::trusted_ms()) => {
-            words.payable_until(texts.time(deadline_ms, shop.settings.current().zone()))
+            words.payable_until(texts.time(deadline_ms, desk.shop.settings.current().zone()))
         }
         _ if online_payment::is_undecided(order) => words.undecided().into(),
         _ => words.about_to_lapse().into(),

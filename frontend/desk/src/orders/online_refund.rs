@@ -4,8 +4,8 @@ use super::detail::show_result;
 use super::load;
 use super::outcome::Done;
 use crate::access::SellerForm;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::event::EventKind;
 use domain::online_payment::{Obstacle, PaymentEvent};
 use domain::order::Order;
@@ -15,9 +15,7 @@ use order_rules::online_payment::steps::UNKNOWN_PAYMENT;
 use order_rules::online_payment::{automatic_refund, obstacles, pending_cents, refund_under_way, staff_refund_cents};
 use order_rules::tasks::last_activity_ms;
 use serde::Deserialize;
-use shop::Shop;
 use text::{Texts, TitledText};
-use web::failure::PageRefusal;
 
 /// A refund that is under way, or has stopped.
 pub(super) struct RefundState {
@@ -119,17 +117,12 @@ pub(crate) struct RetryForm {
 }
 
 /// Clears the obstacles of a refund, and tries it again.
-pub(crate) async fn retry(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<RetryForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
+pub(crate) async fn retry(SellerForm(desk, form): SellerForm<RetryForm>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     let result = if form.stops.is_some_and(|stops| stops != stop_count(&order)) {
         Err(Problem::definite(409, ProblemKind::OrderChanged, ""))
     } else {
-        Box::pin(shop.orders.online_payments.retry_refund(&order, session.who())).await
+        Box::pin(desk.shop.orders.online_payments.retry_refund(&order, desk.who())).await
     };
-    show_result(&shop, &request, &session, &number, result, Done::RefundRetried).await
+    show_result(&desk, &number, result, Done::RefundRetried).await
 }

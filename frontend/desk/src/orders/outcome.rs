@@ -3,6 +3,7 @@
 use super::online_refund::current_obstacle;
 use super::payments;
 use super::tracking::TrackingFields;
+use crate::access::Desk;
 use crate::page::Notice;
 use actix_web::http::StatusCode;
 use domain::booking::Direction;
@@ -16,7 +17,6 @@ use order_rules::put_aside;
 use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, prohibition, step_obstacle};
 use order_rules::tasks::mails;
 use public_api::customer::Customer;
-use shop::Shop;
 use text::Texts;
 use web::page::status_of;
 
@@ -112,21 +112,17 @@ impl Done {
     }
 
     /// Returns the sentences about it; `None` if the order has moved on, as it may have before an old address is opened.
-    pub(super) async fn notice(
-        self,
-        shop: &Shop,
-        texts: Texts,
-        order: &Order,
-        customer: Option<&Customer>,
-    ) -> Option<Notice> {
+    pub(super) async fn notice(self, desk: &Desk, order: &Order, customer: Option<&Customer>) -> Option<Notice> {
+        let shop = &desk.shop;
+        let texts = desk.texts;
         let words = texts.desk_outcomes();
         let with_balance = |sentence: &str| format!("{sentence} {}", balance(texts, &shop.currency, order));
         let text = match self {
             Self::Step(to) if to != order.fulfilment() => return None,
             Self::Step(Fulfilment::Cancelled) if !order.charges().is_empty() || !order.all_draws().is_empty() => {
-                with_balance(&step(shop, texts, order)?)
+                with_balance(&step(desk, order)?)
             }
-            Self::Step(_) => step(shop, texts, order)?,
+            Self::Step(_) => step(desk, order)?,
             Self::Booked => {
                 with_balance(&words.booked(payments::describe(texts, &shop.currency, order.bookings().last()?.booking)))
             }
@@ -139,7 +135,7 @@ impl Done {
             Self::LookedUp => texts.desk_online().looked_up().into(),
             Self::Returned => {
                 let lead = if order.terms.is_none() { words.returned().into() } else { with_balance(words.returned()) };
-                std::iter::once(lead).chain(filled_orders(shop, texts, order).await).collect::<Vec<_>>().join(" ")
+                std::iter::once(lead).chain(filled_orders(desk, order).await).collect::<Vec<_>>().join(" ")
             }
             Self::Resent => words.resent(customer?.email_text()),
             Self::CustomerEdited => words.corrected().into(),
@@ -181,7 +177,7 @@ fn waived(texts: Texts, currency: &str, order: &Order) -> Option<Notice> {
 }
 
 /// Names the waiting orders that have got the copies of an order's last return.
-async fn filled_orders(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
+async fn filled_orders(desk: &Desk, order: &Order) -> Vec<String> {
     let last = order.events.iter().rev().find_map(|event| match event.kind {
         EventKind::Returned(one) => Some((order.clock_ms(event.at_ms), one)),
         _ => None,
@@ -190,13 +186,15 @@ async fn filled_orders(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> 
     let is_from_return = |step: &FulfilmentStep| {
         returned_ms <= step.at_ms && step.added_units(item).is_some_and(|(_, delivery)| delivery.is_none())
     };
-    let open = shop.order_reader.whole_list(Tab::State(Fulfilment::Placed), Some(item)).await.unwrap_or_default();
+    let open = desk.shop.order_reader.whole_list(Tab::State(Fulfilment::Placed), Some(item)).await.unwrap_or_default();
     let filled = open.iter().map(|listed| &listed.order).filter(|other| other.advances.iter().any(is_from_return));
-    filled.map(|other| texts.desk_waiting().got_copy(other.number.short(), texts.sold_title(other, item))).collect()
+    filled
+        .map(|other| desk.texts.desk_waiting().got_copy(other.number.short(), desk.texts.sold_title(other, item)))
+        .collect()
 }
 
-fn step(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
-    let words = texts.desk_outcomes();
+fn step(desk: &Desk, order: &Order) -> Option<String> {
+    let words = desk.texts.desk_outcomes();
     let (sentence, mail) = match order.fulfilment() {
         Fulfilment::Placed => return None,
         Fulfilment::Packed => (words.packed(), Mail::Ready),
@@ -204,7 +202,7 @@ fn step(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
         Fulfilment::Shipped => (words.handed_over(), Mail::Sent),
         Fulfilment::Cancelled => (words.cancelled(), Mail::Cancelled),
     };
-    let is_told = shop.settings.current().sender().is_some() && mails(order).contains(&mail);
+    let is_told = desk.shop.settings.current().sender().is_some() && mails(order).contains(&mail);
     Some(if is_told { format!("{sentence} {}", words.customer_is_told()) } else { sentence.into() })
 }
 

@@ -6,16 +6,13 @@ use super::outcome::{Done, Rejection};
 use super::tracking::TrackingFields;
 use super::{href, load, parse_state};
 use crate::access::SellerForm;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::{Fulfilment, Problem, ProblemKind};
 use order_rules::delays::split_progress;
 use serde::Deserialize;
-use shop::Shop;
 use shop::orders::packing::StaffStep;
-use web::failure::PageRefusal;
 use web::page::see_other;
-use web::visitor;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -42,19 +39,13 @@ pub(crate) struct StepForm {
 }
 
 /// Advances the order and redirects to its page, so that a reload changes nothing.
-pub(crate) async fn advance_order(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<StepForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let to = parse_state(&form.to)?
-        .ok_or_else(|| Problem::missing("to", visitor::texts(&request).desk_outcomes().incomplete()))?;
-    let order = load(&shop, &number).await?;
+pub(crate) async fn advance_order(SellerForm(desk, form): SellerForm<StepForm>, number: Path<String>) -> PageResult {
+    let to = parse_state(&form.to)?.ok_or_else(|| Problem::missing("to", desk.texts.desk_outcomes().incomplete()))?;
+    let order = load(&desk.shop, &number).await?;
     if to == Fulfilment::Cancelled && form.sure.is_none() {
         return Ok(see_other(&format!("{}/cancel", href(&order))));
     }
-    let step = StaffStep { order: &order, shown_lines: form.lines, shown_copies: form.copies, by: session.who() };
+    let step = StaffStep { order: &order, shown_lines: form.lines, shown_copies: form.copies, by: desk.who() };
     let fields = TrackingFields {
         carrier: form.carrier,
         number: form.tracking,
@@ -64,11 +55,11 @@ pub(crate) async fn advance_order(
     let reject = |problem| Rejection::Step(to, problem);
     let is_outdated = form.split.is_some_and(|shown| shown != split_progress(&order))
         || payment_doubt(&order, to).is_some_and(|cents| form.doubt != Some(cents));
-    let result = match (to, fields.read(&shop, visitor::texts(&request), &order).await) {
+    let result = match (to, fields.read(&desk, &order).await) {
         (_, Err(rejection)) => Err(rejection),
         _ if is_outdated => Err(reject(Problem::definite(409, ProblemKind::OrderChanged, ""))),
-        (Fulfilment::Shipped, Ok(tracking)) => shop.orders.ship_order(step, tracking).await.map_err(reject),
-        (_, Ok(_)) => shop.orders.advance_order(step, to).await.map_err(reject),
+        (Fulfilment::Shipped, Ok(tracking)) => desk.shop.orders.ship_order(step, tracking).await.map_err(reject),
+        (_, Ok(_)) => desk.shop.orders.advance_order(step, to).await.map_err(reject),
     };
-    show_result(&shop, &request, &session, &number, result, Done::Step(to)).await
+    show_result(&desk, &number, result, Done::Step(to)).await
 }

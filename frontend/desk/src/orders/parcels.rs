@@ -6,30 +6,24 @@ mod tracking_file;
 
 use super::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use super::work_lists;
-use crate::access::Seller;
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::access::{Desk, Seller};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber};
 use shop::Shop;
 use shop::order_reader::listing::{ListedOrder, Tab};
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeMap;
 use text::{Link, Texts};
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 pub(crate) const PATH: &str = "/desk/orders/parcels";
 
 #[derive(Template)]
 #[template(path = "pages/desk/parcels.html")]
 struct ParcelsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     to_ship: String,
     notice: Option<Notice>,
     /// The file of all ticked orders, and one for each rate if they have several.
@@ -38,10 +32,9 @@ struct ParcelsPage {
 }
 
 impl ParcelsPage {
-    fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession) -> Self {
+    fn new(desk: &Desk) -> Self {
         Self {
-            frame: frame(request, visitor::texts(request).parcels().title()),
-            desk: DeskFrame::new(shop, session, Section::Orders),
+            frame: desk.frame(Section::Orders, desk.texts.parcels().title()),
             to_ship: work_lists::href(Tab::ToShip),
             notice: None,
             downloads: Vec::new(),
@@ -71,16 +64,10 @@ async fn load(shop: &Shop, numbers: &[OrderNumber]) -> (Vec<ListedOrder>, Vec<Om
     (orders, omissions)
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let SelectionQuery { numbers, .. } = SelectionQuery::parse(texts, request.query_string())?;
-    let (orders, omissions) = load(&shop, &numbers).await;
-    let page =
-        ParcelsPage { downloads: downloads(texts, &orders), omissions, ..ParcelsPage::new(&shop, &request, &session) };
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let SelectionQuery { numbers, .. } = SelectionQuery::parse(desk.texts, desk.request.query_string())?;
+    let (orders, omissions) = load(&desk.shop, &numbers).await;
+    let page = ParcelsPage { downloads: downloads(desk.texts, &orders), omissions, ..ParcelsPage::new(&desk) };
     Ok(private_page(StatusCode::OK, &page))
 }
 

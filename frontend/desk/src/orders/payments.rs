@@ -3,6 +3,7 @@
 use super::next_action::NextAction;
 use super::times::Times;
 use super::{online, online_refund};
+use crate::access::Desk;
 use domain::Fulfilment;
 use domain::balance::BalanceId;
 use domain::booking::{Booking, Direction, Method, RecordedBooking};
@@ -13,7 +14,6 @@ use domain::order::Order;
 use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::{advance_payment, balances, online_payment};
 use settings::payment_method;
-use shop::Shop;
 use shop::orders::balance::last_day_to_pay;
 use shop::orders::packing::{copies_to_pack, lapses_uncollected, last_day_to_collect};
 use text::formats::Moment;
@@ -93,7 +93,9 @@ pub(super) struct MethodChoice {
 }
 
 impl Payments {
-    pub(super) fn new(shop: &Shop, texts: Texts, times: &Times, order: &Order, next: NextAction) -> Self {
+    pub(super) fn new(desk: &Desk, times: &Times, order: &Order, next: NextAction) -> Self {
+        let shop = &desk.shop;
+        let texts = desk.texts;
         let money = |cents| texts.money(cents, &shop.currency);
         let issued_card = |key| {
             order
@@ -143,7 +145,7 @@ impl Payments {
         Self {
             remark: card_remark(texts, &shop.currency, order)
                 .or_else(|| online::remark(texts, &shop.currency, order))
-                .or_else(|| remark(shop, texts, order)),
+                .or_else(|| remark(desk, order)),
             takes_card: shop.settings.current().has_gift_cards() && balances::takes_card(order),
             bought_card: issued_card(CardKey::BOUGHT),
             way: order.terms.as_ref().map_or("", |terms| payment_method::label(terms.payment, terms.handover, texts)),
@@ -223,8 +225,9 @@ fn card_remark(texts: Texts, currency: &str, order: &Order) -> Option<String> {
         .map(|cents| words.goes_back(texts.money(cents, currency)))
 }
 
-fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
-    let settings = shop.settings.current();
+fn remark(desk: &Desk, order: &Order) -> Option<String> {
+    let texts = desk.texts;
+    let settings = desk.shop.settings.current();
     if order.fulfilment() == Fulfilment::Packed && order.has_event(&EventKind::Kept) {
         return Some(texts.desk_collections().kept().into());
     }
@@ -249,7 +252,7 @@ fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
         None if !order.holds_other_money() && order.sold_cents() > 0 => texts.desk_waiting().not_told().into(),
         None => texts.desk_payments().partly_paid(texts.day(last_day_to_pay(&settings, order)?)),
     };
-    let open = texts.money(order.payment_due_cents(), &shop.currency);
+    let open = texts.money(order.payment_due_cents(), &desk.shop.currency);
     let reason = if order.buys_gift_card() {
         texts.desk_gift_cards().not_paid(open)
     } else {

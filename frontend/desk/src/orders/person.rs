@@ -3,12 +3,11 @@
 use super::recipient::all_facts;
 use super::row::OrderRow;
 use super::{account, load, order_numbers, payments};
-use crate::access::{Administrator, AdministratorForm};
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::access::{Administrator, AdministratorForm, Desk};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::http::header::ContentDisposition;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -17,19 +16,15 @@ use futures::{StreamExt, TryStreamExt, stream};
 use order_rules::tasks::is_completed;
 use serde::Deserialize;
 use serde_json::json;
-use serve::input::parse_pairs;
 use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
 use shop::order_reader::person::{MAX_ORDERS, PersonOrders};
 use shop::orders::totals::Totals;
-use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeSet;
 use text::Texts;
 use web::copies_form::value;
-use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
-use web::page::{Frame, no_store, private_page};
-use web::visitor;
+use web::page::{no_store, private_page};
 
 /// Maximum orders that are read or erased at once.
 const CONCURRENCY: usize = 8;
@@ -37,8 +32,7 @@ const CONCURRENCY: usize = 8;
 #[derive(Template)]
 #[template(path = "pages/desk/person.html")]
 pub(super) struct PersonPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     query: String,
     /// Each order, and whether it is ticked.
     rows: Vec<(OrderRow, bool)>,
@@ -57,10 +51,9 @@ enum Question {
 }
 
 impl PersonPage {
-    pub(super) fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, query: &str) -> Self {
+    pub(super) fn new(desk: &Desk, query: &str) -> Self {
         Self {
-            frame: frame(request, visitor::texts(request).desk_person().title()),
-            desk: DeskFrame::new(shop, session, Section::Orders),
+            frame: desk.frame(Section::Orders, desk.texts.desk_person().title()),
             query: query.trim().into(),
             rows: Vec::new(),
             warnings: Vec::new(),
@@ -78,17 +71,17 @@ impl PersonPage {
         if self.query.is_empty() { Ok(PersonOrders::default()) } else { shop.order_reader.of_person(&self.query).await }
     }
 
-    pub(super) async fn show(mut self, shop: &Shop, found: PersonOrders, status: StatusCode) -> HttpResponse {
-        let texts = self.frame.texts;
+    pub(super) async fn show(mut self, desk: &Desk, found: PersonOrders, status: StatusCode) -> HttpResponse {
+        let texts = desk.texts;
         self.warnings.extend(found.is_cut.then(|| texts.desk_person().too_many().into()));
         self.warnings.extend(found.stale.then(|| texts.desk_person().stale().into()));
         if self.question.is_none() {
-            match account::find(shop, &self.query).await {
+            match account::find(&desk.shop, &self.query).await {
                 Ok(member) => self.has_account = member.is_some(),
                 Err(_) => self.warnings.push(texts.desk_person().account_unknown().into()),
             }
         }
-        let rows = OrderRow::all(shop, texts, &found.orders.into_values().rev().collect::<Vec<_>>()).await;
+        let rows = OrderRow::all(desk, &found.orders.into_values().rev().collect::<Vec<_>>()).await;
         self.rows = rows
             .into_iter()
             .map(|row| {
@@ -106,42 +99,34 @@ struct PersonQuery {
     q: String,
 }
 
-pub(crate) async fn show(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let PersonQuery { q } = parse_pairs(request.query_string().as_bytes())?;
-    let page = PersonPage::new(&shop, &request, &session, &q);
-    let found = page.search(&shop).await?;
-    Ok(page.show(&shop, found, StatusCode::OK).await)
+pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
+    let PersonQuery { q } = desk.query()?;
+    let page = PersonPage::new(&desk, &q);
+    let found = page.search(&desk.shop).await?;
+    Ok(page.show(&desk, found, StatusCode::OK).await)
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    AdministratorForm(session, form): AdministratorForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let words = texts.desk_person();
-    let mut page = PersonPage::new(&shop, &request, &session, value(&form, "q").unwrap_or_default());
+pub(crate) async fn submit(AdministratorForm(desk, form): AdministratorForm<Vec<(String, String)>>) -> PageResult {
+    let shop = &desk.shop;
+    let words = desk.texts.desk_person();
+    let mut page = PersonPage::new(&desk, value(&form, "q").unwrap_or_default());
     // After an erasure, nothing would lead to the orders that remain.
-    let mut found = page.search(&shop).await?;
+    let mut found = page.search(shop).await?;
     let numbers: BTreeSet<&str> =
         form.iter().filter(|(name, _)| name == "order").map(|(_, number)| number.as_str()).collect();
     if !(1..=MAX_ORDERS).contains(&numbers.len()) {
         page.notice = Some(Notice::refusal(words.none_ticked()));
-        return Ok(page.show(&shop, found, StatusCode::UNPROCESSABLE_ENTITY).await);
+        return Ok(page.show(&desk, found, StatusCode::UNPROCESSABLE_ENTITY).await);
     }
     let orders: Vec<Order> =
-        stream::iter(numbers).map(|number| load(&shop, number)).buffered(CONCURRENCY).try_collect().await?;
+        stream::iter(numbers).map(|number| load(shop, number)).buffered(CONCURRENCY).try_collect().await?;
     let chosen: BTreeSet<OrderNumber> = orders.iter().map(|order| order.number).collect();
     if let Some(format) = value(&form, "download") {
-        return Ok(download(&shop, &orders, session.who(), format == "text").await?);
+        return Ok(download(shop, &orders, desk.who(), format == "text").await?);
     }
     if value(&form, "sure").is_some() {
         stream::iter(&orders)
-            .map(|order| shop.orders.erase_customer(order, session.who()))
+            .map(|order| shop.orders.erase_customer(order, desk.who()))
             .buffered(CONCURRENCY)
             .try_collect::<()>()
             .await
@@ -161,7 +146,7 @@ pub(crate) async fn submit(
         });
         found.orders = listed.buffered(CONCURRENCY).collect().await;
     }
-    Ok(page.show(&shop, found, StatusCode::OK).await)
+    Ok(page.show(&desk, found, StatusCode::OK).await)
 }
 
 /// The text is for reading, and ends with the complete record.
@@ -227,14 +212,15 @@ async fn describe(shop: &Shop, order: &Order) -> Result<String, Problem> {
 }
 
 /// Returns the warning about other orders that may be the same person's; `None` only if there are certainly none.
-pub(super) async fn other_orders(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
-    let found = shop
+pub(super) async fn other_orders(desk: &Desk, order: &Order) -> Option<String> {
+    let found = desk
+        .shop
         .order_reader
         .of_person(&format!("#{}", order.number.short()))
         .await
         .unwrap_or(PersonOrders { stale: true, ..PersonOrders::default() });
     let numbers = order_numbers(found.orders.values().map(|listed| &listed.order).filter(|other| other.id != order.id));
     numbers
-        .map(|numbers| texts.desk_person().also_in(numbers))
-        .or_else(|| found.stale.then(|| texts.desk_person().others_unknown().into()))
+        .map(|numbers| desk.texts.desk_person().also_in(numbers))
+        .or_else(|| found.stale.then(|| desk.texts.desk_person().others_unknown().into()))
 }

@@ -4,11 +4,10 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::Done;
-use crate::access::{Seller, SellerForm};
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
 use domain::order::Order;
 use domain::shelf::ShelfKey;
@@ -17,20 +16,15 @@ use futures::future::join_all;
 use order_rules::put_aside::{completion, is_due, is_still_to_come, units_on_shelf};
 use order_rules::tasks::ToDo;
 use serde::Deserialize;
-use shop::Shop;
 use shop::order_reader::listing::{ListedOrder, Tab};
-use text::Texts;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 pub(crate) const PATH: &str = "/desk/orders/put-aside";
 
 #[derive(Template)]
 #[template(path = "pages/desk/put_aside.html")]
 struct PutAsidePage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     /// The order that has just been marked.
     marked: Option<OrderNumber>,
     /// Each order with its customer's name, by the shelf of its first book.
@@ -53,14 +47,14 @@ pub(super) struct ShelfBook {
 
 impl ShelfBooks {
     /// Returns `None` if there is nothing to put aside.
-    pub(super) async fn load(shop: &Shop, texts: Texts, order: &Order) -> Option<Self> {
+    pub(super) async fn load(desk: &Desk, order: &Order) -> Option<Self> {
         if !is_due(order) {
             return None;
         }
-        let books = order.lines.iter().zip(shop.order_reader.books(order).await).map(|(line, book)| ShelfBook {
+        let books = order.lines.iter().zip(desk.shop.order_reader.books(order).await).map(|(line, book)| ShelfBook {
             shelf: book.map(|book| book.state().shelf().to_owned()).unwrap_or_default(),
             copies: if is_still_to_come(order, line.item) { 0 } else { units_on_shelf(order, line.item) },
-            title: texts.sold_title(order, line.item),
+            title: desk.texts.sold_title(order, line.item),
         });
         let books = books.filter(|book| book.copies > 0).collect();
         Some(Self { number: order.number, books, copies: all_copies(order) })
@@ -79,22 +73,15 @@ fn all_copies(order: &Order) -> u32 {
     completion(order).iter().map(|(_, copies)| copies).sum()
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let listed = shop.order_reader.whole_list(Tab::ToDo(ToDo::PutAside), None).await?;
-    let row = async |listed: &ListedOrder| {
-        Some((ShelfBooks::load(&shop, texts, &listed.order).await?, listed.name().to_owned()))
-    };
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let listed = desk.shop.order_reader.whole_list(Tab::ToDo(ToDo::PutAside), None).await?;
+    let row =
+        async |listed: &ListedOrder| Some((ShelfBooks::load(&desk, &listed.order).await?, listed.name().to_owned()));
     let mut orders: Vec<_> = join_all(listed.iter().map(row)).await.into_iter().flatten().collect();
     orders.sort_by_cached_key(|(order, _)| order.books.first().map(|book| ShelfKey::new(&book.shelf)));
-    let marked = request.query_string().strip_prefix("marked=").and_then(|number| number.parse().ok());
+    let marked = desk.request.query_string().strip_prefix("marked=").and_then(|number| number.parse().ok());
     let page = PutAsidePage {
-        frame: frame(&request, texts.desk_waiting().aside_title()),
-        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        frame: desk.frame(Section::Orders, desk.texts.desk_waiting().aside_title()),
         marked: marked.filter(|number| orders.iter().all(|(order, _)| order.number != *number)),
         orders,
     };
@@ -110,22 +97,17 @@ pub(crate) struct PutAsideForm {
     list: Option<String>,
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<PutAsideForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<PutAsideForm>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     let result = match form.copies {
-        0 => shop.orders.mark_put_aside(&order, Vec::new(), session.who()).await,
+        0 => desk.shop.orders.mark_put_aside(&order, Vec::new(), desk.who()).await,
         copies if copies == all_copies(&order) => {
-            shop.orders.mark_put_aside(&order, completion(&order), session.who()).await
+            desk.shop.orders.mark_put_aside(&order, completion(&order), desk.who()).await
         }
         _ => Err(Problem::definite(409, ProblemKind::OrderChanged, "")),
     };
     if result.is_ok() && form.list.is_some() {
         return Ok(see_other(&format!("{PATH}?marked={}", order.number)));
     }
-    show_result(&shop, &request, &session, &number, result, Done::PutAside).await
+    show_result(&desk, &number, result, Done::PutAside).await
 }

@@ -6,11 +6,10 @@ use super::outcome::Done;
 use super::person::other_orders;
 use super::question::ask;
 use super::{href, load};
-use crate::access::{Administrator, AdministratorForm, NoFields};
+use crate::access::{Administrator, AdministratorForm, Desk, NoFields};
 use crate::icons::Icon;
-use crate::page::HintedButton;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::page::{HintedButton, PageResult};
+use actix_web::web::Path;
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::MailDetail;
 use domain::order::Order;
@@ -18,12 +17,9 @@ use order_rules::customer_edits::CustomerEditScope;
 use order_rules::tasks::{mails, missed_mails};
 use order_rules::unpaid::is_fake;
 use public_api::customer::Customer;
-use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
 use text::{Fact, Link, Texts};
 use web::dialog::Dialog;
-use web::failure::PageRefusal;
-use web::visitor;
 
 /// Returns all data of a customer.
 pub(super) fn all_facts(texts: Texts, customer: &Customer) -> Vec<Fact> {
@@ -86,16 +82,17 @@ pub(super) struct OtherOrder {
 }
 
 impl CustomerCard {
-    pub(super) async fn new(shop: &Shop, texts: Texts, order: &Order, customer: Option<&Customer>) -> Self {
+    pub(super) async fn new(desk: &Desk, order: &Order, customer: Option<&Customer>) -> Self {
+        let texts = desk.texts;
         let words = texts.desk_order_page();
         let is_erased = order.has_event(&EventKind::Erased);
         let contact = match customer {
             Some(customer) => {
-                let others = shop.order_reader.of_same_customer(order).await.unwrap_or_default();
+                let others = desk.shop.order_reader.of_same_customer(order).await.unwrap_or_default();
                 let other_order = |ListedOrder { order, .. }: &ListedOrder| OtherOrder {
                     href: href(order),
                     number: order.number.short(),
-                    day: short_day(texts, shop.settings.current().zone().day(order.created_ms)),
+                    day: short_day(texts, desk.shop.settings.current().zone().day(order.created_ms)),
                     badge: state_badge(texts, order),
                 };
                 let latest: Vec<OtherOrder> = others.orders.iter().map(other_order).collect();
@@ -142,7 +139,8 @@ pub(super) struct Upkeep {
 }
 
 impl Upkeep {
-    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
+    pub(super) fn new(desk: &Desk, order: &Order) -> Self {
+        let texts = desk.texts;
         let missed = missed_mails(order);
         let refusal = |mail: &Mail| match order.mail_result(*mail)? {
             (MailOutcome::Refused, detail) if !order.is_mail_misaddressed(*mail) => {
@@ -156,12 +154,12 @@ impl Upkeep {
             texts.desk_orders().resend()
         };
         let subjects: Vec<&str> = missed.iter().map(|mail| texts.mail_wording(*mail).subject).collect();
-        let can_resend = shop.settings.current().sender().is_some() && !missed.is_empty();
+        let can_resend = desk.shop.settings.current().sender().is_some() && !missed.is_empty();
         let is_erased = order.has_event(&EventKind::Erased);
         let refusals = missed.iter().filter_map(refusal);
         let silence = (can_resend && is_fake(order)).then(|| texts.desk_fakes().silence().to_owned());
         Self {
-            warnings: refusals.chain(silence.or_else(|| waiting_mail(shop, texts, order))).collect(),
+            warnings: refusals.chain(silence.or_else(|| waiting_mail(desk, order))).collect(),
             has_address: order.is_delivery() && !is_erased,
             edit_label: match CustomerEditScope::from_order(order) {
                 CustomerEditScope::Everything => Some(texts.desk_customers().correct()),
@@ -175,10 +173,10 @@ impl Upkeep {
 }
 
 /// Says which mail waits, while the mail server fails. Otherwise it leaves within a moment.
-fn waiting_mail(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
-    shop.mailer.status().failure?;
+fn waiting_mail(desk: &Desk, order: &Order) -> Option<String> {
+    desk.shop.mailer.status().failure?;
     let mail = mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none())?;
-    Some(texts.desk_orders().mail_waiting(texts.mail_wording(mail).subject))
+    Some(desk.texts.desk_orders().mail_waiting(desk.texts.mail_wording(mail).subject))
 }
 
 /// Says that a mail was refused, and why if that is known.
@@ -191,45 +189,31 @@ pub(super) fn refused_mail(texts: Texts, mail: Mail, detail: &MailDetail) -> Str
 }
 
 /// Asks for confirmation.
-pub(crate) async fn confirm(
-    Administrator(session): Administrator,
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let texts = visitor::texts(&request);
+pub(crate) async fn confirm(Administrator(desk): Administrator, number: Path<String>) -> PageResult {
+    let texts = desk.texts;
+    let order = load(&desk.shop, &number).await?;
     let warning = (!order_rules::tasks::is_completed(&order)).then(|| texts.desk_orders().erase_open().into());
     let dialog = Dialog {
         paragraphs: warning
             .into_iter()
             .chain([texts.desk_orders().erase_effect().into()])
-            .chain(other_orders(&shop, texts, &order).await)
+            .chain(other_orders(&desk, &order).await)
             .collect(),
-        hidden: vec![("token", shop.people.staff.gate.form_token(&session))],
+        hidden: vec![("token", desk.shop.people.staff.gate.form_token(&desk.session))],
         button: texts.desk_orders().erase_yes().into(),
         ..Dialog::new(
-            &request,
+            &desk.request,
             &texts.desk_orders().erase_title(order.number.short()),
             Link::new(href(&order), texts.desk_orders().erase_no()),
         )
     };
-    Ok(ask(&shop, &request, &session, &order, dialog))
+    Ok(ask(&desk, &order, dialog))
 }
 
 /// Erases the data, and redirects to the order.
-pub(crate) async fn erase(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    AdministratorForm(session, _): AdministratorForm<NoFields>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let done = if other_orders(&shop, visitor::texts(&request), &order).await.is_some() {
-        Done::ErasedOne
-    } else {
-        Done::Erased
-    };
-    let result = shop.orders.erase_customer(&order, session.who()).await;
-    show_result(&shop, &request, &session, &number, result.map(|()| order), done).await
+pub(crate) async fn erase(AdministratorForm(desk, _): AdministratorForm<NoFields>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
+    let done = if other_orders(&desk, &order).await.is_some() { Done::ErasedOne } else { Done::Erased };
+    let result = desk.shop.orders.erase_customer(&order, desk.who()).await;
+    show_result(&desk, &number, result.map(|()| order), done).await
 }

@@ -6,17 +6,14 @@ use super::detail::{show_rejection, show_result};
 use super::outcome::Done;
 use super::{load, online};
 use crate::access::SellerForm;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::booking::Direction;
 use domain::event::{Disposal, EventKind, Mail, Return};
 use domain::order::Order;
 use domain::{ItemId, Money, Problem, Quantity};
 use order_rules::withdrawals::{ReturnPolicy, keepable_delivery};
 use serde::Deserialize;
-use shop::Shop;
-use web::failure::PageRefusal;
-use web::visitor;
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -66,18 +63,14 @@ impl EventForm {
 }
 
 /// Records an event, or sends mails again.
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<EventForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let texts = visitor::texts(&request);
-    if let Some(Err(rejection)) = form.direction().map(|direction| online::check_booking(texts, &order, direction)) {
-        return show_rejection(&shop, &request, &session, &number, rejection).await;
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<EventForm>, number: Path<String>) -> PageResult {
+    let shop = &desk.shop;
+    let order = load(shop, &number).await?;
+    if let Some(Err(rejection)) = form.direction().map(|direction| online::check_booking(desk.texts, &order, direction))
+    {
+        return show_rejection(&desk, &number, rejection).await;
     }
-    let (orders, by) = (&shop.orders, session.who());
+    let (orders, by) = (&shop.orders, desk.who());
     let returned_copies = form.returned_copies(&order, shop.settings.current().return_policy(&order));
     let (result, done) = match (form.what.as_str(), returned_copies, form.mail_to_repeat(&order)) {
         ("paid", ..) => (orders.mark_paid(&order, form.cents, by).await, Done::Booked),
@@ -88,9 +81,9 @@ pub(crate) async fn submit(
             }
             None => (orders.record_return(&order, copies, by).await, Done::Returned),
         },
-        ("resend", ..) => (Box::pin(orders.resend_mails(order, texts)).await, Done::Resent),
+        ("resend", ..) => (Box::pin(orders.resend_mails(order, desk.texts)).await, Done::Resent),
         ("repeat", _, Some(mail)) => {
-            (Box::pin(orders.repeat_mail(&order, (mail, form.before as usize), by, texts)).await, Done::Resent)
+            (Box::pin(orders.repeat_mail(&order, (mail, form.before as usize), by, desk.texts)).await, Done::Resent)
         }
         ("looked-up", ..) => (shop.orders.online_payments.mark_looked_up(&order, by).await, Done::LookedUp),
         ("pay-in-shop", ..) if !order.charges().is_empty() => (Ok(order), Done::Waived),
@@ -102,5 +95,5 @@ pub(crate) async fn submit(
         ("reshelved", ..) => (orders.mark_reshelved(&order, by).await, Done::Reshelved),
         _ => (Err(Problem::missing("what", "")), Done::Booked),
     };
-    show_result(&shop, &request, &session, &number, result, done).await
+    show_result(&desk, &number, result, done).await
 }

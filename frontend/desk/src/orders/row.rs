@@ -2,6 +2,7 @@
 
 use super::badges::{Badge, handover, payment_badge, short_day, state_badge};
 use super::{href, withdrawal};
+use crate::access::Desk;
 use crate::icons::Icon;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -14,7 +15,6 @@ use order_rules::tasks::ToDo;
 use public_api::customer::Customer;
 use serve::clock;
 use settings::ShopSettings;
-use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
 use shop::orders::packing::copies_to_pack;
 use text::Texts;
@@ -62,14 +62,15 @@ pub(crate) struct OrderRow {
 }
 
 impl OrderRow {
-    pub(crate) async fn all(shop: &Shop, texts: Texts, orders: &[ListedOrder]) -> Vec<Self> {
-        join_all(orders.iter().map(|listed| Self::new(shop, texts, listed))).await
+    pub(crate) async fn all(desk: &Desk, orders: &[ListedOrder]) -> Vec<Self> {
+        join_all(orders.iter().map(|listed| Self::new(desk, listed))).await
     }
 
-    async fn new(shop: &Shop, texts: Texts, ListedOrder { order, customer }: &ListedOrder) -> Self {
-        let settings = shop.settings.current();
+    async fn new(desk: &Desk, ListedOrder { order, customer }: &ListedOrder) -> Self {
+        let texts = desk.texts;
+        let settings = desk.shop.settings.current();
         let customer = customer.as_ref();
-        let Titles { first: first_title, others: other_titles } = titles(shop, texts, order).await;
+        let Titles { first: first_title, others: other_titles } = titles(desk, order).await;
         let (handover_icon, way) = handover(texts, order);
         let country = customer.and_then(|customer| customer.address.as_ref()).map(|address| address.country);
         let abroad = country.filter(|country| settings.country().is_some_and(|home| home != *country));
@@ -89,10 +90,10 @@ impl OrderRow {
             handover: abroad.map_or_else(|| way.to_owned(), |country| format!("{way}, {country}")),
             handover_note: order.rate_name().into_iter().chain(gift).collect::<Vec<_>>().join(", "),
             payment: payment_badge(texts, order, &settings),
-            imbalance: online_payment::is_uneven(order).then(|| imbalance(texts, &shop.currency, order)),
+            imbalance: online_payment::is_uneven(order).then(|| imbalance(texts, &desk.shop.currency, order)),
             state: state_badge(texts, order),
             remark: remark(texts, &settings, order, customer),
-            total: texts.money(order.total_cents(), &shop.currency),
+            total: texts.money(order.total_cents(), &desk.shop.currency),
             copies: copies_to_pack(order),
         }
     }
@@ -179,7 +180,8 @@ struct Titles {
 }
 
 /// Returns the two lines of text about the books. An order that is still in the shop shows what belongs into its parcel.
-async fn titles(shop: &Shop, texts: Texts, order: &Order) -> Titles {
+async fn titles(desk: &Desk, order: &Order) -> Titles {
+    let texts = desk.texts;
     let is_being_packed = !order.fulfilment().next().is_empty() && !awaits_cancellation(order);
     let copies =
         |line: &SoldLine| if is_being_packed { order.wanted_units(line.item) } else { order.open_units(line.item) };
@@ -189,7 +191,7 @@ async fn titles(shop: &Shop, texts: Texts, order: &Order) -> Titles {
         let title = match order.sold_book(line.item) {
             Some(_) => texts.sold_title(order, line.item),
             None if order.buys_gift_card() => texts.sold_title(order, line.item),
-            None => title_of(shop, texts, line.item).await,
+            None => title_of(&desk.shop, texts, line.item).await,
         };
         names.push(if copies(line) == 1 { title } else { format!("{} × {title}", copies(line)) });
     }

@@ -4,21 +4,19 @@ use super::bulk::outcome::Outcome;
 use super::href;
 use super::list::query::{ListQuery, address, encode_pairs};
 use super::list::table::{OrderTable, read_page};
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::Desk;
+use crate::page::{DeskFrame, Section};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::code::Code;
 use domain::order::Order;
 use domain::{ItemId, OrderNumber, Problem};
 use session::Seen;
-use shop::Shop;
 use shop::books::browse::Book;
 use shop::order_reader::listing::OrderPage;
-use shop::people::staff_sessions::OperatorSession;
-use text::{Link, Texts};
-use web::page::{Frame, cover_href, private_page, see_other};
-use web::visitor;
+use text::Link;
+use web::page::{cover_href, private_page, see_other};
 use wire::search::SearchRequest;
 
 /// Maximum books on the page. The list of books has the others.
@@ -27,8 +25,7 @@ const MAX_BOOKS: usize = 6;
 #[derive(Template)]
 #[template(path = "pages/desk/search.html")]
 struct SearchPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: String,
     query: ListQuery,
     table: OrderTable,
@@ -60,79 +57,53 @@ struct BookRow {
 }
 
 /// Answers the search box.
-pub(super) async fn show(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    mut query: ListQuery,
-    outcome: Option<Outcome>,
-) -> Result<HttpResponse, Problem> {
-    let texts = visitor::texts(request);
+pub(super) async fn show(desk: &Desk, mut query: ListQuery, outcome: Option<Outcome>) -> Result<HttpResponse, Problem> {
     let text = query.search.clone();
     let numbered = match parse_number(&text) {
-        Some(number) => shop.order_reader.by_number(number).await.ok(),
+        Some(number) => desk.shop.order_reader.by_number(number).await.ok(),
         None => None,
     };
     // Digits alone may as well be a title, such as 1984, or a phone number.
     if let Some(order) = numbered.as_ref().filter(|_| text.parse::<u64>().is_err()) {
         return Ok(see_other(&href(order)));
     }
-    let orders = read_page(&mut query, async |page| shop.order_reader.search(&text, page).await);
-    let (part, books) = futures::join!(orders, find_books(shop, texts, &text));
+    let orders = read_page(&mut query, async |page| desk.shop.order_reader.search(&text, page).await);
+    let (part, books) = futures::join!(orders, find_books(desk, &text));
     let part = part?;
     let has_no_books = books.as_ref().is_none_or(|books| books.rows.is_empty());
     let is_alone = |order: &&Order| has_no_books && part.orders.iter().all(|listed| listed.order.id == order.id);
     if let Some(order) = with_document(&part, &text).or(numbered.as_ref().filter(is_alone)) {
         return Ok(see_other(&href(order)));
     }
-    let link = |order: Order| Link::new(href(&order), texts.desk_lists().numbered(order.number.short(), &text));
-    let page = SearchPage {
-        outcome,
-        numbered: numbered.map(link),
-        ..SearchPage::new(shop, request, session, query, &part, books).await
-    };
+    let link = |order: Order| Link::new(href(&order), desk.texts.desk_lists().numbered(order.number.short(), &text));
+    let page = SearchPage { outcome, numbered: numbered.map(link), ..SearchPage::new(desk, query, &part, books).await };
     Ok(private_page(StatusCode::OK, &page))
 }
 
 /// Answers `?number=`: opens the order with this number, or else the only order that the text finds.
-pub(super) async fn open(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    text: &str,
-) -> Result<HttpResponse, Problem> {
+pub(super) async fn open(desk: &Desk, text: &str) -> Result<HttpResponse, Problem> {
     if let Some(number) = parse_number(text) {
         return Ok(see_other(&format!("/desk/orders/{number}")));
     }
     let query = ListQuery { search: text.to_owned(), ..ListQuery::default() };
-    let part = shop.order_reader.search(text, query.part()).await?;
+    let part = desk.shop.order_reader.search(text, query.part()).await?;
     let status = match part.orders.as_slice() {
         [] => StatusCode::NOT_FOUND,
         [only] => return Ok(see_other(&href(&only.order))),
         _ => StatusCode::OK,
     };
-    let books = find_books(shop, visitor::texts(request), text).await;
-    Ok(private_page(status, &SearchPage::new(shop, request, session, query, &part, books).await))
+    let books = find_books(desk, text).await;
+    Ok(private_page(status, &SearchPage::new(desk, query, &part, books).await))
 }
 
 impl SearchPage {
-    async fn new(
-        shop: &Shop,
-        request: &HttpRequest,
-        session: &OperatorSession,
-        query: ListQuery,
-        part: &OrderPage,
-        books: Option<BookResults>,
-    ) -> Self {
-        let texts = visitor::texts(request);
-        let title = texts.desk_lists().results(&query.search);
-        let desk = DeskFrame::new(shop, session, Section::Orders);
-        let isbn = Code::read(&query.search).isbn().filter(|_| desk.is_administrator);
+    async fn new(desk: &Desk, query: ListQuery, part: &OrderPage, books: Option<BookResults>) -> Self {
+        let title = desk.texts.desk_lists().results(&query.search);
+        let isbn = Code::read(&query.search).isbn().filter(|_| desk.is_administrator());
         Self {
-            frame: frame(request, &title).searching(&query.search),
-            desk,
+            frame: desk.frame(Section::Orders, &title).searching(&query.search),
             title,
-            table: OrderTable::new(shop, texts, &query, part).await,
+            table: OrderTable::new(desk, &query, part).await,
             query,
             outcome: None,
             numbered: None,
@@ -154,23 +125,28 @@ fn with_document<'a>(part: &'a OrderPage, text: &str) -> Option<&'a Order> {
     orders.find(|order| order.documents().any(|(_, document)| document.number().eq_ignore_ascii_case(number)))
 }
 
-async fn find_books(shop: &Shop, texts: Texts, text: &str) -> Option<BookResults> {
+async fn find_books(desk: &Desk, text: &str) -> Option<BookResults> {
     let seen = Seen::default();
     let request = SearchRequest { q: Code::read(text).to_string(), limit: MAX_BOOKS, ..SearchRequest::default() };
     // A code also finds an archived book, and needs no search index.
     let by_code = async {
-        shop.books.browse.book(*shop.books.browse.by_code(text).await.ok()?.items().first()?, &seen).await.ok()
+        desk.shop
+            .books
+            .browse
+            .book(*desk.shop.books.browse.by_code(text).await.ok()?.items().first()?, &seen)
+            .await
+            .ok()
     };
-    let (named, found) = futures::join!(by_code, shop.books.browse.search(request, &seen));
+    let (named, found) = futures::join!(by_code, desk.shop.books.browse.search(request, &seen));
     let named = named.map(|found| found.value);
-    let mut results = BookResults { rows: named.iter().map(|book| book_row(shop, texts, book)).collect(), more: None };
+    let mut results = BookResults { rows: named.iter().map(|book| book_row(desk, book)).collect(), more: None };
     match found {
         Ok(found) => {
             let others =
                 found.value.books.iter().filter(|book| named.as_ref().is_none_or(|named| named.id() != book.id()));
-            results.rows.extend(others.map(|book| book_row(shop, texts, book)));
+            results.rows.extend(others.map(|book| book_row(desk, book)));
             let all = address("/desk/books", &encode_pairs(&[("q", text.to_owned())]));
-            let label = texts.desk_lists().all_books(texts.number(found.value.total));
+            let label = desk.texts.desk_lists().all_books(desk.texts.number(found.value.total));
             results.more = found.value.next.is_some().then(|| Link::new(all, label));
         }
         Err(problem) if problem.status >= 500 && named.is_none() => return None,
@@ -180,7 +156,8 @@ async fn find_books(shop: &Shop, texts: Texts, text: &str) -> Option<BookResults
     Some(results)
 }
 
-fn book_row(shop: &Shop, texts: Texts, book: &Book) -> BookRow {
+fn book_row(desk: &Desk, book: &Book) -> BookRow {
+    let texts = desk.texts;
     let state = book.state();
     let details = [
         Some(texts.authors(&state.authors.value)).filter(|authors| !authors.is_empty()),
@@ -198,6 +175,6 @@ fn book_row(shop: &Shop, texts: Texts, book: &Book) -> BookRow {
             copies => texts.desk_lists().for_sale(texts.number(copies)),
         },
         is_for_sale: state.count() > 0 && !state.is_archived(),
-        price: texts.money(state.price_at(serve::clock::now_ms()).cents().into(), &shop.currency),
+        price: texts.money(state.price_at(serve::clock::now_ms()).cents().into(), &desk.shop.currency),
     }
 }

@@ -4,11 +4,10 @@ pub(crate) mod pick;
 
 use super::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use super::{href, load};
-use crate::access::Seller;
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::{Desk, Seller};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
 use domain::Fulfilment;
 use domain::customer::Country;
@@ -17,14 +16,10 @@ use futures::future::join_all;
 use order_rules::advance_payment;
 use order_rules::step_obstacle::has_test_money;
 use settings::ShopSettings;
-use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
-use shop::people::staff_sessions::OperatorSession;
 use text::{Language, Link, Texts, countries};
-use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 
 /// Addresses with more characters get smaller letters, so that they fit their label.
 const LONG_ADDRESS: usize = 160;
@@ -38,8 +33,7 @@ enum Sheet {
 #[derive(Template)]
 #[template(path = "pages/desk/slip.html")]
 struct SheetsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: &'static str,
     back: Link,
     are_labels: bool,
@@ -65,23 +59,23 @@ struct Parcel {
 }
 
 impl Parcel {
-    async fn new(shop: &Shop, desk_texts: Texts, ListedOrder { order, customer }: ListedOrder) -> Self {
-        let settings = shop.settings.current();
-        let texts = if order.terms.is_some() { Texts::for_order(&order) } else { desk_texts };
+    async fn new(desk: &Desk, ListedOrder { order, customer }: ListedOrder) -> Self {
+        let settings = desk.shop.settings.current();
+        let texts = if order.terms.is_some() { Texts::for_order(&order) } else { desk.texts };
         let address = match &customer {
-            Some(customer) => desk_texts.address_label(customer).join("\n"),
-            None if order.is_counter_sale() => desk_texts.desk_lists().walk_in().into(),
-            None if order.terms.is_none() => desk_texts.desk_bulk().by_number(order.number.short()),
-            None if order.has_event(&EventKind::Erased) => desk_texts.desk_orders().erased().into(),
-            None => desk_texts.desk_orders().data_missing().into(),
+            Some(customer) => desk.texts.address_label(customer).join("\n"),
+            None if order.is_counter_sale() => desk.texts.desk_lists().walk_in().into(),
+            None if order.terms.is_none() => desk.texts.desk_bulk().by_number(order.number.short()),
+            None if order.has_event(&EventKind::Erased) => desk.texts.desk_orders().erased().into(),
+            None => desk.texts.desk_orders().data_missing().into(),
         };
         let warning = if advance_payment::is_awaited(&order) {
-            Some(desk_texts.desk_online().unpaid_warning())
+            Some(desk.texts.desk_online().unpaid_warning())
         } else {
-            has_test_money(&order).then(|| desk_texts.desk_online().test_warning())
+            has_test_money(&order).then(|| desk.texts.desk_online().test_warning())
         };
         let destination = customer.as_ref().and_then(|customer| Some(customer.address.as_ref()?.country));
-        let mut lines = OrderLine::open(shop, texts, &order).await;
+        let mut lines = OrderLine::open(&desk.shop, texts, &order).await;
         if order.fulfilment() != Fulfilment::Shipped {
             for line in &mut lines {
                 line.quantity = order.wanted_units(line.item);
@@ -93,7 +87,7 @@ impl Parcel {
         reference.extend(purchase_order.map(|number| texts.addresses().purchase_order_line(number.as_str())));
         Self {
             texts,
-            sender: sender(&settings, desk_texts, destination),
+            sender: sender(&settings, desk.texts, destination),
             is_address_long: address.chars().count() > LONG_ADDRESS,
             address,
             reference: reference.join(" · "),
@@ -119,15 +113,9 @@ fn sender(settings: &ShopSettings, texts: Texts, destination: Option<Country>) -
 }
 
 /// Shows the sheet of one order.
-async fn show_one(
-    shop: &Shop,
-    session: &OperatorSession,
-    request: &HttpRequest,
-    number: &str,
-    sheet: Sheet,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(request);
-    let order = load(shop, number).await?;
+async fn show_one(desk: &Desk, number: &str, sheet: Sheet) -> PageResult {
+    let texts = desk.texts;
+    let order = load(&desk.shop, number).await?;
     if order.is_undeliverable() {
         return Ok(see_other(&format!("/desk/orders/{}", order.number)));
     }
@@ -136,13 +124,12 @@ async fn show_one(
         Sheet::Label => texts.desk_bulk().label(),
     };
     let page = SheetsPage {
-        frame: frame(request, format!("{title} · {}", texts.order_name(&order))),
-        desk: DeskFrame::new(shop, session, Section::Orders),
+        frame: desk.frame(Section::Orders, format!("{title} · {}", texts.order_name(&order))),
         title,
         back: Link::new(href(&order), texts.orders().back_to_order()),
         are_labels: matches!(sheet, Sheet::Label),
         parcels: vec![
-            Parcel::new(shop, texts, ListedOrder { customer: shop.order_reader.customer(&order).await, order }).await,
+            Parcel::new(desk, ListedOrder { customer: desk.shop.order_reader.customer(&order).await, order }).await,
         ],
         omissions: Vec::new(),
     };
@@ -150,61 +137,37 @@ async fn show_one(
 }
 
 /// Shows the sheets of the orders in the address.
-async fn show_several(
-    shop: &Shop,
-    session: &OperatorSession,
-    request: &HttpRequest,
-    sheet: Sheet,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(request);
-    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
-    let (orders, omissions) = selection::load(shop, &numbers, OmissionCause::for_printing).await;
+async fn show_several(desk: &Desk, sheet: Sheet) -> PageResult {
+    let texts = desk.texts;
+    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, desk.request.query_string())?;
+    let (orders, omissions) = selection::load(&desk.shop, &numbers, OmissionCause::for_printing).await;
     let title = match sheet {
         Sheet::Slip => texts.desk_bulk().slips(),
         Sheet::Label => texts.desk_bulk().labels(),
     };
     let page = SheetsPage {
-        frame: frame(request, title),
-        desk: DeskFrame::new(shop, session, Section::Orders),
+        frame: desk.frame(Section::Orders, title),
         title,
         back: Link::new(back.href(), texts.desk_bulk().back()),
         are_labels: matches!(sheet, Sheet::Label),
-        parcels: join_all(orders.into_iter().map(|listed| Parcel::new(shop, texts, listed))).await,
+        parcels: join_all(orders.into_iter().map(|listed| Parcel::new(desk, listed))).await,
         omissions,
     };
     Ok(private_page(StatusCode::OK, &page))
 }
 
-pub(crate) async fn slip(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    show_one(&shop, &session, &request, &number, Sheet::Slip).await
+pub(crate) async fn slip(Seller(desk): Seller, number: Path<String>) -> PageResult {
+    show_one(&desk, &number, Sheet::Slip).await
 }
 
-pub(crate) async fn label(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    show_one(&shop, &session, &request, &number, Sheet::Label).await
+pub(crate) async fn label(Seller(desk): Seller, number: Path<String>) -> PageResult {
+    show_one(&desk, &number, Sheet::Label).await
 }
 
-pub(crate) async fn slips(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    show_several(&shop, &session, &request, Sheet::Slip).await
+pub(crate) async fn slips(Seller(desk): Seller) -> PageResult {
+    show_several(&desk, Sheet::Slip).await
 }
 
-pub(crate) async fn labels(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    show_several(&shop, &session, &request, Sheet::Label).await
+pub(crate) async fn labels(Seller(desk): Seller) -> PageResult {
+    show_several(&desk, Sheet::Label).await
 }

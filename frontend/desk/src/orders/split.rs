@@ -5,21 +5,18 @@ use super::detail::show_result;
 use super::outcome::{Done, Rejection};
 use super::question::ask;
 use super::{href, load};
-use crate::access::{Seller, SellerForm};
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::delay::Reduction;
 use domain::order::Order;
 use domain::{FulfilmentStep, ItemId, OrderNumber};
 use order_rules::delays::replacement;
 use serde::Deserialize;
-use shop::Shop;
 use std::collections::BTreeMap;
 use text::{Link, Texts};
 use web::dialog::Dialog;
-use web::failure::PageRefusal;
 use web::page::see_other;
-use web::visitor;
 
 /// What the page of an order shows of this.
 pub(super) struct SplitPart {
@@ -33,11 +30,11 @@ pub(super) struct SplitPart {
 }
 
 impl SplitPart {
-    pub(super) async fn load(shop: &Shop, texts: Texts, order: &Order) -> Self {
-        let words = texts.waiting();
+    pub(super) async fn load(desk: &Desk, order: &Order) -> Self {
+        let words = desk.texts.waiting();
         let mut relatives =
             Vec::from_iter(order.split_origin().map(|origin| (origin.number, words.rest_of(origin.number.short()))));
-        for second in shop.order_reader.second_orders(order).await {
+        for second in desk.shop.order_reader.second_orders(order).await {
             let name = if second.id == order.later_id() { words.later_link() } else { words.second_order() };
             relatives.push((second.number, format!("{name}: {}", second.number.short())));
         }
@@ -49,8 +46,8 @@ impl SplitPart {
             .collect();
         Self {
             replaceable,
-            is_possible: shop.orders.split_proposal(order).await.is_some(),
-            awaits_refund: shop.orders.awaits_refund_of_first_part(order).await,
+            is_possible: desk.shop.orders.split_proposal(order).await.is_some(),
+            awaits_refund: desk.shop.orders.awaits_refund_of_first_part(order).await,
             relatives,
         }
     }
@@ -67,63 +64,54 @@ fn copies(lines: &[Reduction]) -> u32 {
     lines.iter().map(|line| line.copies.units()).sum()
 }
 
-pub(crate) async fn confirm(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let Some(lines) = shop.orders.split_proposal(&order).await else { return Ok(see_other(&href(&order))) };
-    let texts = visitor::texts(&request);
-    let words = texts.desk_waiting();
-    let moved = lines.iter().map(|line| format!("{} × {}", line.copies.units(), texts.sold_title(&order, line.item)));
+pub(crate) async fn confirm(Seller(desk): Seller, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
+    let Some(lines) = desk.shop.orders.split_proposal(&order).await else { return Ok(see_other(&href(&order))) };
+    let words = desk.texts.desk_waiting();
+    let moved =
+        lines.iter().map(|line| format!("{} × {}", line.copies.units(), desk.texts.sold_title(&order, line.item)));
     let refund = order_rules::delays::is_paid_ahead(&order).then(|| words.split_refunds().to_owned());
     let dialog = Dialog {
         paragraphs: std::iter::once(words.send_ahead_effect().into()).chain(moved).chain(refund).collect(),
         action: format!("{}/split", href(&order)),
-        hidden: vec![("token", shop.people.staff.gate.form_token(&session)), ("copies", copies(&lines).to_string())],
+        hidden: vec![
+            ("token", desk.shop.people.staff.gate.form_token(&desk.session)),
+            ("copies", copies(&lines).to_string()),
+        ],
         button: words.send_ahead().into(),
-        ..Dialog::new(&request, words.send_ahead(), Link::new(href(&order), words.keep_together()))
+        ..Dialog::new(&desk.request, words.send_ahead(), Link::new(href(&order), words.keep_together()))
     };
-    Ok(ask(&shop, &request, &session, &order, dialog))
+    Ok(ask(&desk, &order, dialog))
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<SplitForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let result = match shop.orders.split_proposal(&order).await.filter(|lines| copies(lines) == form.copies) {
-        Some(lines) => shop.orders.split(&order, lines, session.who()).await.map_err(Into::into),
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<SplitForm>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
+    let result = match desk.shop.orders.split_proposal(&order).await.filter(|lines| copies(lines) == form.copies) {
+        Some(lines) => desk.shop.orders.split(&order, lines, desk.who()).await.map_err(Into::into),
         None if !order.split_lines().is_empty() => Ok(order),
-        None => Err(Rejection::conflict(visitor::texts(&request).desk_waiting().nothing_to_split())),
+        None => Err(Rejection::conflict(desk.texts.desk_waiting().nothing_to_split())),
     };
-    show_result(&shop, &request, &session, &number, result, Done::Split).await
+    show_result(&desk, &number, result, Done::Split).await
 }
 
 /// The form has the number of copies under the id of each book.
 pub(crate) async fn replace(
-    shop: Data<Shop>,
+    SellerForm(desk, fields): SellerForm<Vec<(String, String)>>,
     number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
+) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     let typed = fields.iter().filter(|(_, copies)| !copies.is_empty());
     let copies =
         typed.filter_map(|(item, copies)| Some((item.parse().ok()?, copies.parse().unwrap_or(u32::MAX)))).collect();
     let result = match replacement(&order, &copies) {
-        Some(lines) => shop.orders.split(&order, lines, session.who()).await.map_err(Into::into),
+        Some(lines) => desk.shop.orders.split(&order, lines, desk.who()).await.map_err(Into::into),
         None if is_replaced(&order, &copies) => Ok(order),
         None if !order.split_lines().is_empty() => {
-            Err(Rejection::conflict(visitor::texts(&request).desk_waiting().replaced_before()))
+            Err(Rejection::conflict(desk.texts.desk_waiting().replaced_before()))
         }
-        None => Err(Rejection::invalid(visitor::texts(&request).desk_waiting().replace_refused())),
+        None => Err(Rejection::invalid(desk.texts.desk_waiting().replace_refused())),
     };
-    show_result(&shop, &request, &session, &number, result, Done::Split).await
+    show_result(&desk, &number, result, Done::Split).await
 }
 
 /// Whether the order has replaced exactly these copies, so that their form is a repetition.

@@ -4,9 +4,9 @@ use super::bulk::selection::format_numbers;
 use super::detail::show_result;
 use super::load;
 use super::outcome::{Done, Rejection};
-use crate::access::SellerForm;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::access::{Desk, SellerForm};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::code::Code;
 use domain::order::Order;
 use domain::tracking::{Tracking, TrackingError};
@@ -15,8 +15,6 @@ use serde::Deserialize;
 use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
 use text::Texts;
-use web::failure::PageRefusal;
-use web::visitor;
 
 #[derive(Clone, Default)]
 pub(super) struct TrackingFields {
@@ -46,18 +44,19 @@ impl TrackingFields {
     }
 
     /// Reads the tracking of an order. A number that another customer's parcel has is refused until it is sent a second time.
-    pub(super) async fn read(self, shop: &Shop, texts: Texts, order: &Order) -> Result<Option<Tracking>, Rejection> {
-        let tracking = self.clone().parse(texts)?;
+    pub(super) async fn read(self, desk: &Desk, order: &Order) -> Result<Option<Tracking>, Rejection> {
+        let tracking = self.clone().parse(desk.texts)?;
         let number = tracking.as_ref().map_or("", Tracking::number);
         if ["", &self.confirmed, order.tracking().map_or("", Tracking::number)].contains(&number) {
             return Ok(tracking);
         }
-        let own = ListedOrder { customer: shop.order_reader.customer(order).await, order: order.clone() };
-        let others = shop.order_reader.parcels_of_others(&own, number).await?;
+        let own = ListedOrder { customer: desk.shop.order_reader.customer(order).await, order: order.clone() };
+        let others = desk.shop.order_reader.parcels_of_others(&own, number).await?;
         if others.is_empty() {
             return Ok(tracking);
         }
-        let question = format!("{} {}", texts.parcels().shared(format_numbers(&others)), texts.parcels().send_again());
+        let question =
+            format!("{} {}", desk.texts.parcels().shared(format_numbers(&others)), desk.texts.parcels().send_again());
         Err(Rejection::Tracking(Box::new(Self { invalid: "number", confirmed: number.into(), ..self }), question))
     }
 
@@ -94,19 +93,15 @@ pub(crate) struct TrackingForm {
 
 /// Records, corrects or removes the tracking.
 pub(crate) async fn submit(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, TrackingForm { carrier, tracking: number, link, confirmed_tracking: confirmed }): SellerForm<
+    SellerForm(desk, TrackingForm { carrier, tracking: number, link, confirmed_tracking: confirmed }): SellerForm<
         TrackingForm,
     >,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &id).await?;
+    id: Path<String>,
+) -> PageResult {
+    let order = load(&desk.shop, &id).await?;
     let result = async {
-        let tracking = TrackingFields { carrier, number, link, confirmed, invalid: "" }
-            .read(&shop, visitor::texts(&request), &order)
-            .await?;
-        Ok::<_, Rejection>(shop.orders.record_tracking(&order, tracking, session.who()).await?)
+        let tracking = TrackingFields { carrier, number, link, confirmed, invalid: "" }.read(&desk, &order).await?;
+        Ok::<_, Rejection>(desk.shop.orders.record_tracking(&order, tracking, desk.who()).await?)
     };
-    show_result(&shop, &request, &session, &id, result.await, Done::Tracked).await
+    show_result(&desk, &id, result.await, Done::Tracked).await
 }

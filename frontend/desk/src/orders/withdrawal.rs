@@ -4,9 +4,9 @@ use super::detail::show_result;
 use super::outcome::Done;
 use super::question::ask;
 use super::{href, load};
-use crate::access::{Seller, SellerForm};
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::PageResult;
+use actix_web::web::Path;
 use domain::calendar::parse_day;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
@@ -16,16 +16,12 @@ use order_rules::tasks::ToDo;
 use order_rules::withdrawals::{Lateness, lateness, undoable, withdrawable};
 use serde::Deserialize;
 use settings::ShopSettings;
-use shop::Shop;
 use shop::orders::packing::copies_to_pack;
-use shop::people::staff_sessions::OperatorSession;
 use text::{Link, Texts};
 use web::copies_form::{CopiesField, parse_remainders, value};
 use web::dialog::{Dialog, Input};
-use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::order_lines::OrderLine;
-use web::visitor;
 
 /// What the page of an order shows about withdrawals.
 pub(super) struct WithdrawalSection {
@@ -91,29 +87,22 @@ pub(super) fn describe<'a>(
 }
 
 /// Shows the form for a letter, with all copies chosen.
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
+pub(crate) async fn show(Seller(desk): Seller, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
     let chosen: Vec<Remainder> = order.lines.iter().map(|line| Remainder::nothing(line.item)).collect();
-    let today = shop.settings.current().today().to_string();
-    let dialog = dialog(&shop, &request, &session, &order, &chosen, &today).await;
-    Ok(ask(&shop, &request, &session, &order, dialog))
+    let today = desk.shop.settings.current().today().to_string();
+    let dialog = dialog(&desk, &order, &chosen, &today).await;
+    Ok(ask(&desk, &order, dialog))
 }
 
 /// Records a letter.
 pub(crate) async fn record(
-    shop: Data<Shop>,
+    SellerForm(desk, form): SellerForm<Vec<(String, String)>>,
     number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let texts = visitor::texts(&request);
-    let settings = shop.settings.current();
+) -> PageResult {
+    let texts = desk.texts;
+    let order = load(&desk.shop, &number).await?;
+    let settings = desk.shop.settings.current();
     let days = settings.zone().day(order.created_ms)..=settings.today();
     let typed_day = value(&form, "date").unwrap_or_default();
     let chosen = parse_remainders(&form, &order);
@@ -124,12 +113,12 @@ pub(crate) async fn record(
         }
         Some(_) if chosen.is_empty() => Error::in_field("", texts.withdrawal().choose_a_book()),
         Some(day) => {
-            let result = shop.orders.record_withdrawal_letter(&order, chosen, day, session.who()).await;
-            return show_result(&shop, &request, &session, &number, result, Done::Withdrawn).await;
+            let result = desk.shop.orders.record_withdrawal_letter(&order, chosen, day, desk.who()).await;
+            return show_result(&desk, &number, result, Done::Withdrawn).await;
         }
     };
-    let dialog = dialog(&shop, &request, &session, &order, &chosen, typed_day).await;
-    Ok(ask(&shop, &request, &session, &order, Dialog { errors: vec![error], ..dialog }))
+    let dialog = dialog(&desk, &order, &chosen, typed_day).await;
+    Ok(ask(&desk, &order, Dialog { errors: vec![error], ..dialog }))
 }
 
 #[derive(Deserialize)]
@@ -140,35 +129,24 @@ pub(crate) struct UndoForm {
 }
 
 /// Undoes a letter that was recorded by mistake.
-pub(crate) async fn undo(
-    shop: Data<Shop>,
-    number: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<UndoForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let result = shop.orders.undo_withdrawal(&order, form.at_ms, session.who()).await;
-    show_result(&shop, &request, &session, &number, result, Done::WithdrawalUndone).await
+pub(crate) async fn undo(SellerForm(desk, form): SellerForm<UndoForm>, number: Path<String>) -> PageResult {
+    let order = load(&desk.shop, &number).await?;
+    let result = desk.shop.orders.undo_withdrawal(&order, form.at_ms, desk.who()).await;
+    show_result(&desk, &number, result, Done::WithdrawalUndone).await
 }
 
-async fn dialog(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    order: &Order,
-    chosen: &[Remainder],
-    day: &str,
-) -> Dialog {
-    let texts = visitor::texts(request);
+async fn dialog(desk: &Desk, order: &Order, chosen: &[Remainder], day: &str) -> Dialog {
+    let texts = desk.texts;
     let words = texts.desk_withdrawals();
-    let dialog = Dialog::new(request, words.record_letter(), Link::new(href(order), texts.orders().back_to_order()));
+    let dialog =
+        Dialog::new(&desk.request, words.record_letter(), Link::new(href(order), texts.orders().back_to_order()));
     if !can_record(order) {
         return Dialog { paragraphs: vec![words.nothing_left().into()], ..dialog };
     }
-    let lines = OrderLine::all(shop, texts, order).await;
+    let lines = OrderLine::all(&desk.shop, texts, order).await;
     Dialog {
         paragraphs: vec![words.letter_hint().into()],
-        hidden: vec![("token", shop.people.staff.gate.form_token(session))],
+        hidden: vec![("token", desk.shop.people.staff.gate.form_token(&desk.session))],
         input: Some(Input { kind: "date", label: words.letter_day(), autocomplete: "off", value: day.into() }),
         copies: CopiesField::all(texts, &lines, |item| withdrawable(order, item), chosen),
         button: words.save_letter().into(),

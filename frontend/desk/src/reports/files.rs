@@ -2,6 +2,7 @@
 
 use super::period::ReportQuery;
 use crate::access::Administrator;
+use crate::page::PageResult;
 use crate::{csv, gift_cards};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -20,19 +21,12 @@ use shop::books::browse::Book;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use text::Texts;
-use web::failure::PageRefusal;
-use web::visitor;
 
 /// Maximum recipients that are read at once.
 const MAX_LOOKUPS: usize = 16;
 
-pub(crate) async fn download(
-    _: Administrator,
-    shop: Data<Shop>,
-    file: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    Ok(respond(shop, &file, &request, visitor::texts(&request)).await?)
+pub(crate) async fn download(Administrator(desk): Administrator, file: Path<String>) -> PageResult {
+    Ok(respond(desk.shop, &file, &desk.request, desk.texts).await?)
 }
 
 /// The names that [`respond`] knows.

@@ -1,5 +1,6 @@
-//! The routes of signing in and out.
+//! The routes of signing in and out. Only these may have handlers that need no session.
 
+use crate::endpoint;
 use crate::sign_in::{self, welcome};
 use serve::endpoint::{Endpoint, page_at};
 use shop::people::accounts::invitation;
@@ -11,6 +12,6 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .post(welcome::submit)
             .example("code=x&name=Ann&password=correct+horse&repeat=correct+horse"),
         page_at(sign_in::PATH).read(sign_in::show).post(sign_in::sign_in).example("name=Ann&token=x"),
-        page_at("/desk/sign-out").post(sign_in::sign_out).example("token=x"),
+        endpoint::page_at("/desk/sign-out").post(sign_in::sign_out).example("token=x").into(),
     ]
 }

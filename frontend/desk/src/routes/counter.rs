@@ -1,9 +1,9 @@
 //! The routes of the counter.
 
+use crate::endpoint::{DeskEndpoint, page_at};
 use crate::{scan, till};
-use serve::endpoint::{Endpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
         page_at("/desk/scan")
             .body_up_to(scan::FORM_BYTES)

@@ -1,9 +1,9 @@
 //! The routes of gift cards.
 
+use crate::endpoint::{DeskEndpoint, page_at};
 use crate::gift_cards::{self, card, import};
-use serve::endpoint::{Endpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
         page_at(gift_cards::PATH)
             .read(gift_cards::show)

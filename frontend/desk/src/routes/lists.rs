@@ -1,9 +1,9 @@
 //! The routes of the lists of orders, and their printed sheets.
 
+use crate::endpoint::{DeskEndpoint, page_at};
 use crate::orders::{blocked_senders, bulk, fakes, list, parcels, put_aside, slip};
-use serve::endpoint::{Endpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
         page_at("/desk/orders").read(list::show),
         page_at("/desk/orders.csv").get(list::export::download),

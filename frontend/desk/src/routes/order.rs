@@ -1,10 +1,10 @@
 //! The routes of one order.
 
+use crate::endpoint::{DeskEndpoint, page_at};
 use crate::orders;
 use crate::orders::correction;
-use serve::endpoint::{Endpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
         page_at("/desk/orders/{id}")
             .read(orders::detail::show)

@@ -1,9 +1,9 @@
 //! The routes of orders from suppliers.
 
+use crate::endpoint::{DeskEndpoint, page_at};
 use crate::to_order;
-use serve::endpoint::{Endpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
         page_at(to_order::PATH)
             .body_up_to(to_order::FORM_BYTES)

@@ -1,9 +1,9 @@
 //! The routes of Today and the reports.
 
+use crate::endpoint::{DeskEndpoint, page_at};
 use crate::{badges, reports, today};
-use serve::endpoint::{Endpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
         page_at("/desk/today").read(today::show),
         page_at("/desk/today/lost-payments").read(today::lost_payments::show),

@@ -3,7 +3,7 @@
 //! A copy gets its order when it joins the list, and the list's text keeps that. Deciding it again later could book a repeated
 //! list twice: once for the order, and once for the shelf.
 
-use super::Visit;
+use super::ListEditor;
 use super::line::{Article, ScanLine};
 use super::list::Mode;
 use super::page::AsideInstruction;
@@ -27,7 +27,7 @@ pub(super) struct EarmarkRow {
     pub(super) badge: Option<Badge>,
 }
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     /// Gives the copies that this request has added to the oldest orders that lack them. Returns whether an order got any.
     ///
     /// Without an answer of the order tier they go to the shelf, from which the orders get them later.
@@ -42,21 +42,21 @@ impl Visit<'_> {
             if new == 0 {
                 continue;
             }
-            let Ok(queue) = self.shop.order_reader.queue(Some(item)).await else { break };
+            let Ok(queue) = self.desk.shop.order_reader.queue(Some(item)).await else { break };
             let orders = queue.iter().map(|listed| &listed.order);
             let shares = assign(item, new.into(), orders, |order| line.earmarked_for(order.number));
             for listed in &queue {
                 let Some(&copies) = shares.get(&listed.order.number) else { continue };
                 line.add_earmark(Earmark { order: listed.order.number, copies });
-                self.report.asides.push(aside(self.texts, listed, item, copies));
+                self.report.asides.push(aside(self.desk.texts, listed, item, copies));
             }
         }
         !self.report.asides.is_empty()
     }
 
     pub(super) async fn earmarked_row(&self, item: ItemId, line: &ScanLine, row: Row) -> Row {
-        let words = self.texts.desk_waiting();
-        let reader = &self.shop.order_reader;
+        let words = self.desk.texts.desk_waiting();
+        let reader = &self.desk.shop.order_reader;
         let earmark_row = async |earmark: &Earmark| {
             let Ok(order) = reader.by_number(earmark.order).await else {
                 return EarmarkRow { earmark: *earmark, customer: String::new(), handover: None, badge: None };
@@ -68,7 +68,7 @@ impl Visit<'_> {
                     .await
                     .map(|customer| customer.name.as_str().into())
                     .unwrap_or_default(),
-                handover: Some(handover(self.texts, &order)),
+                handover: Some(handover(self.desk.texts, &order)),
                 badge: Some(self.earmark_badge(&order, item)),
             }
         };
@@ -87,7 +87,7 @@ impl Visit<'_> {
     }
 
     fn earmark_badge(&self, order: &Order, item: ItemId) -> Badge {
-        let words = self.texts.desk_waiting();
+        let words = self.desk.texts.desk_waiting();
         if order.missing_units(item) == 0 {
             return Badge::new(words.waits_no_more(), "badge state bad");
         }
@@ -102,8 +102,8 @@ impl Visit<'_> {
     pub(super) async fn asides(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<AsideInstruction> {
         let describe = async |(item, EarmarkOutcome { order, put_aside, .. }): &(ItemId, EarmarkOutcome)| {
             aside(
-                self.texts,
-                &ListedOrder { order: order.clone(), customer: self.shop.order_reader.customer(order).await },
+                self.desk.texts,
+                &ListedOrder { order: order.clone(), customer: self.desk.shop.order_reader.customer(order).await },
                 *item,
                 *put_aside,
             )
@@ -113,8 +113,8 @@ impl Visit<'_> {
 
     /// Returns the sentences about the earmarks of a booked delivery.
     pub(super) fn describe_earmarks(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<String> {
-        let words = self.texts.desk_waiting();
-        let sends_mails = self.shop.settings.current().sender().is_some();
+        let words = self.desk.texts.desk_waiting();
+        let sends_mails = self.desk.shop.settings.current().sender().is_some();
         let filled = || outcomes.iter().filter(|(_, outcome)| outcome.put_aside > 0).map(|(_, outcome)| &outcome.order);
         // No mail says that a missing copy has been replaced.
         let is_replaced = |order: &Order| is_deadline_lifted(order) && !order.has_lost_copies();
@@ -125,7 +125,7 @@ impl Visit<'_> {
         for (item, EarmarkOutcome { order, surplus, next_orders, .. }) in
             outcomes.iter().filter(|(_, outcome)| outcome.surplus > 0)
         {
-            let (number, title) = (order.number.short(), self.texts.sold_title(order, *item));
+            let (number, title) = (order.number.short(), self.desk.texts.sold_title(order, *item));
             sentences.extend(
                 next_orders.iter().map(|next| words.passed_on(&number, next.copies, &title, next.order.short())),
             );

@@ -1,6 +1,6 @@
 //! Finds the book of a scan, and puts it on the list.
 
-use super::Visit;
+use super::ListEditor;
 use super::code::{is_keepable, to_keep};
 use super::line::{Article, ScanLine};
 use super::list::{ListError, Mode};
@@ -19,7 +19,7 @@ const MAX_CHOICES: usize = 8;
 /// Unknown codes that are looked up at once.
 const CONCURRENT_LOOKUPS: usize = 8;
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     /// Adds scans to the list: all of them, or none if no catalog answers.
     pub(super) async fn scan_all(&mut self, codes: &[String]) {
         let before = self.list.clone();
@@ -51,18 +51,20 @@ impl Visit<'_> {
         if self.list.is_sent {
             return;
         }
-        let visit = &*self;
+        let editor = &*self;
         let identify = |line: ScanLine| async move {
             let Article::Unknown(code) = &line.article else { return None };
-            let Ok(Meaning::Book(item)) = visit.meaning(code).await else { return None };
+            let Ok(Meaning::Book(item)) = editor.meaning(code).await else { return None };
             // A question stays, even if a sale has meanwhile left only one offer.
-            if visit.list.mode != Mode::Receive && visit.shop.books.browse.by_code(code).await.ok()?.items().len() > 1 {
+            if editor.list.mode != Mode::Receive
+                && editor.desk.shop.books.browse.by_code(code).await.ok()?.items().len() > 1
+            {
                 return None;
             }
-            let stock = visit.stock_of(item).await.ok()??;
+            let stock = editor.stock_of(item).await.ok()??;
             Some((line.article, ScanLine::new(Article::Book(item), line.copies, Some(stock))))
         };
-        let unknown = visit.list.lines.iter().filter(|line| line.item().is_none()).cloned();
+        let unknown = editor.list.lines.iter().filter(|line| line.item().is_none()).cloned();
         let found: Vec<_> = futures::stream::iter(unknown.map(identify)).buffered(CONCURRENT_LOOKUPS).collect().await;
         for (unknown, line) in found.into_iter().flatten() {
             let mut list = self.list.clone();
@@ -84,14 +86,14 @@ impl Visit<'_> {
         match self.meaning(typed).await? {
             Meaning::Book(item) => return self.add_book(item, 1).await,
             Meaning::Choice(_) => {
-                let words = self.texts.used_books();
+                let words = self.desk.texts.used_books();
                 self.report = Report::problem(StatusCode::OK, words.which_copy(), words.choose_on_list());
                 self.change(|list| list.add(ScanLine::new(Article::Unknown(code.to_string()), 1, None)));
                 return Ok(());
             }
             Meaning::OnlyUsed | Meaning::Unknown => {}
         }
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         if code.has_other_layout() {
             self.report = Report::problem(StatusCode::OK, texts.nothing_found(), texts.other_layout());
             if is_keepable(code.text()) {
@@ -113,13 +115,13 @@ impl Visit<'_> {
 
     /// Returns the `stock` of a new line; `None` if the shop does not have the book.
     async fn stock_of(&self, item: ItemId) -> Result<Option<u64>, Problem> {
-        let standing = self.shop.buying.counter.shelves(&[item]).await?.remove(&item);
+        let standing = self.desk.shop.buying.counter.shelves(&[item]).await?.remove(&item);
         Ok(standing.map(|standing| if self.list.mode.is_count() { standing.copies() } else { standing.for_sale }))
     }
 
     async fn add_book(&mut self, item: ItemId, added: u32) -> Result<(), Problem> {
-        let (stock, title) = futures::join!(self.stock_of(item), title_of(self.shop, self.texts, item));
-        let (texts, article) = (self.texts.desk_scan(), Article::Book(item));
+        let (stock, title) = futures::join!(self.stock_of(item), title_of(&self.desk.shop, self.desk.texts, item));
+        let (texts, article) = (self.desk.texts.desk_scan(), Article::Book(item));
         let Some(stock) = stock? else {
             self.report = Report::problem(StatusCode::OK, texts.scan_unknown(), texts.keep_scanning(title));
             return Ok(());
@@ -138,15 +140,17 @@ impl Visit<'_> {
     async fn refuses(&self, item: ItemId, copies: u64, stock: u64) -> bool {
         let lacks_copies = copies > stock;
         let Some(book) = self.book(Some(item)).await else { return lacks_copies };
-        let today = self.shop.settings.current().today();
+        let today = self.desk.shop.settings.current().today();
         !(self.list.mode == Mode::Phone && super::list::can_wait(book.state(), copies, today))
-            && (lacks_copies || book.state().is_archived() || self.shop.books.sourcing.embargo(book.state()).is_some())
+            && (lacks_copies
+                || book.state().is_archived()
+                || self.desk.shop.books.sourcing.embargo(book.state()).is_some())
     }
 
     /// Offers the books with these words, and returns whether there are any.
     async fn offer_titles(&mut self, words: &str) -> Result<bool, Problem> {
         let request = SearchRequest { q: words.into(), limit: MAX_CHOICES, ..SearchRequest::default() };
-        let results = match self.shop.books.browse.search(request, &Seen::default()).await {
+        let results = match self.desk.shop.books.browse.search(request, &Seen::default()).await {
             Ok(found) => found.value,
             Err(problem) if problem.status < 500 => return Ok(false),
             Err(problem) => return Err(problem),
@@ -156,10 +160,10 @@ impl Visit<'_> {
         if results.books.is_empty() || (is_guess && to_keep(Code::read(words)).is_some()) {
             return Ok(false);
         }
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let choices: Vec<Choice> = results.books.iter().map(|book| Choice::new(self, book)).collect();
         let hint = if results.total > choices.len() as u64 {
-            texts.first_choices(choices.len(), self.texts.number(results.total))
+            texts.first_choices(choices.len(), self.desk.texts.number(results.total))
         } else {
             texts.choices(results.total)
         };
@@ -168,7 +172,7 @@ impl Visit<'_> {
     }
 
     fn no_catalog(&self) -> Report {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_changed(), texts.no_catalog());
         Report { asks_for_retry: true, ..report }
     }

@@ -3,28 +3,21 @@
 
 use super::list::{Mode, ScanList};
 use super::{encode, parse_list};
-use crate::access::{Seller, SellerForm};
+use crate::access::{Desk, Seller, SellerForm};
 use crate::orders::outcome::refusal;
-use crate::page::{DeskFrame, Section, frame};
+use crate::page::{DeskFrame, PageResult, Section};
 use crate::price::parse_price;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{BookField, Isbn, ItemId, ItemState, OperatorName, Problem, topic};
 use isbn_lookup::Lookup;
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use settings::Setting;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
-use web::failure::PageRefusal;
 use web::field::Field;
 use web::form_error::Error;
 use web::form_fields::Fields;
-use web::page::{Frame, private_page, see_other};
-use web::visitor;
+use web::page::{private_page, see_other};
 use wire::book::{BookEntry, Detail};
 
 pub(crate) const PATH: &str = "/desk/scan/title";
@@ -32,8 +25,7 @@ pub(crate) const PATH: &str = "/desk/scan/title";
 #[derive(Template)]
 #[template(path = "pages/desk/scan_title.html")]
 struct TitlePage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     form: TitleForm,
     back: String,
     errors: Vec<Error>,
@@ -74,16 +66,12 @@ pub(super) fn href(isbn: &str, list: &ScanList) -> String {
     format!("{PATH}?isbn={}&list={}", encode(isbn), encode(&list.to_string()))
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let mut form: TitleForm = parse_pairs(request.query_string().as_bytes())?;
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let mut form: TitleForm = desk.query()?;
     let Ok(isbn) = form.isbn.parse() else { return Ok(see_other(&form.list_href()?)) };
-    let settings = shop.settings.current();
+    let settings = desk.shop.settings.current();
     if settings.looks_up_isbns()
-        && let Lookup::Found(_, record) = shop.books.libraries.look_up(isbn, settings.text(Setting::Email)).await
+        && let Lookup::Found(_, record) = desk.shop.books.libraries.look_up(isbn, settings.text(Setting::Email)).await
     {
         // This short form has one field for all that tells the book from similar ones.
         let mut book = ItemState::unknown(ItemId(0));
@@ -92,40 +80,28 @@ pub(crate) async fn show(
         form.title = book.full_title();
         form.authors = record.authors;
     }
-    render(&shop, &request, &session, form, Vec::new())
+    render(&desk, form, Vec::new())
 }
 
 /// Enters the book, and returns to the list. A book that has the ISBN by now stays as it is.
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<TitleForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<TitleForm>) -> PageResult {
     let back = form.list_href()?;
     let isbn = form.isbn.parse().map_err(|_| Problem::invalid("isbn", ""))?;
-    let error = match form.entry(isbn, texts, &shop.currency, session.who()) {
-        Ok(entry) => match shop.stock.inventory.enter_book(&entry).await {
+    let error = match form.entry(isbn, desk.texts, &desk.shop.currency, desk.who()) {
+        Ok(entry) => match desk.shop.stock.inventory.enter_book(&entry).await {
             Ok(_) => return Ok(see_other(&back)),
-            Err(problem) => Error::in_field("", refusal(texts, &problem)),
+            Err(problem) => Error::in_field("", refusal(desk.texts, &problem)),
         },
         Err(error) => error,
     };
-    render(&shop, &request, &session, form, vec![error])
+    render(&desk, form, vec![error])
 }
 
-fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    form: TitleForm,
-    errors: Vec<Error>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(request);
+fn render(desk: &Desk, form: TitleForm, errors: Vec<Error>) -> PageResult {
     let field = |field: BookField, value: &str| Field {
         value: value.into(),
         max: 1000,
-        ..Field::new(field.name(), texts.book_field(field))
+        ..Field::new(field.name(), desk.texts.book_field(field))
     };
     let fields = vec![
         field(BookField::Title, &form.title),
@@ -134,10 +110,9 @@ fn render(
     ];
     let status = if errors.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = TitlePage {
-        frame: frame(request, texts.desk_waiting().enter_title()),
-        desk: DeskFrame::new(shop, session, Section::Scan),
+        frame: desk.frame(Section::Scan, desk.texts.desk_waiting().enter_title()),
         back: form.list_href()?,
-        fields: Fields::new(texts, fields, &errors).without_autocomplete(),
+        fields: Fields::new(desk.texts, fields, &errors).without_autocomplete(),
         form,
         errors,
     };

@@ -1,6 +1,6 @@
 //! Scans of an ISBN that has several offers. A scan that needs a choice stays on the list as its code, so staff can keep scanning.
 
-use super::Visit;
+use super::ListEditor;
 use super::line::Article;
 use super::list::Mode;
 use super::page::Button;
@@ -17,16 +17,17 @@ pub(super) enum Meaning {
     Unknown,
 }
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     pub(super) async fn meaning(&self, code: &str) -> Result<Meaning, Problem> {
-        let items = match self.shop.books.browse.by_code(code).await? {
+        let shop = &self.desk.shop;
+        let items = match shop.books.browse.by_code(code).await? {
             CodeMatch::None => return Ok(Meaning::Unknown),
             CodeMatch::OwnNumber(item) => return Ok(Meaning::Book(item)),
             CodeMatch::Isbn(items) => Vec::from_iter(items),
         };
         match self.list.mode {
             Mode::Receive => {
-                let books = self.shop.books.browse.books_by_id(items).await?;
+                let books = shop.books.browse.books_by_id(items).await?;
                 let new: Vec<ItemState> =
                     books.iter().map(|book| book.state().clone()).filter(ItemState::is_new).collect();
                 Ok(match offers::new_book(&new) {
@@ -36,7 +37,7 @@ impl Visit<'_> {
                 })
             }
             Mode::Phone => {
-                let stocked = self.shop.buying.counter.stocked_offers(&items).await?;
+                let stocked = shop.buying.counter.stocked_offers(&items).await?;
                 let new = offers::new_book(stocked.iter().map(|offer| &offer.book)).map(|book| book.id);
                 let wanted = stocked.into_iter().filter(|offer| offer.copies > 0 || Some(offer.book.id) == new);
                 let books: Vec<ItemState> = wanted.map(|offer| offer.book).collect();
@@ -47,7 +48,7 @@ impl Visit<'_> {
                 })
             }
             Mode::HandOver | Mode::Count => {
-                let stocked = self.shop.buying.counter.stocked_offers(&items).await?;
+                let stocked = shop.buying.counter.stocked_offers(&items).await?;
                 let choice = || Meaning::Choice(offers::candidates(&stocked).cloned().collect());
                 Ok(offers::copy_in_hand(&stocked).map_or_else(choice, Meaning::Book))
             }
@@ -61,7 +62,7 @@ impl Visit<'_> {
         }
         for line in self.list.lines.iter().filter(|line| line.copies > 0) {
             if let Article::Unknown(code) = &line.article
-                && matches!(self.shop.books.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)) | Err(_))
+                && matches!(self.desk.shop.books.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)) | Err(_))
             {
                 return true;
             }
@@ -93,16 +94,17 @@ impl Visit<'_> {
         if after <= in_stock.max(1) || row.advice.is_some() {
             return row;
         }
-        let advice = Advice { text: self.texts.used_books().second_copy().into(), ..Advice::default() };
+        let advice = Advice { text: self.desk.texts.used_books().second_copy().into(), ..Advice::default() };
         Row { is_marked: true, advice: Some(advice), ..row }
     }
 
     /// Turns the row of a code into the question for its book.
     pub(super) fn choice_row(&self, books: &[ItemState], mut row: Row) -> Row {
-        let words = self.texts.used_books();
+        let texts = self.desk.texts;
+        let words = texts.used_books();
         let button = |book: &ItemState| {
-            let price = self.texts.money(book.price_at(serve::clock::now_ms()).cents().into(), &self.shop.currency);
-            let mut parts = vec![self.texts.condition(book.condition.value), &price, &book.sku.value, book.shelf()];
+            let price = texts.money(book.price_at(serve::clock::now_ms()).cents().into(), &self.desk.shop.currency);
+            let mut parts = vec![texts.condition(book.condition.value), &price, &book.sku.value, book.shelf()];
             parts.retain(|part| !part.is_empty());
             Button { value: format!("choose {} 1 {}", book.id, row.article), label: parts.join(" · ") }
         };

@@ -1,6 +1,6 @@
 //! A scanned title of which a packed copy waits for its customer: names the order, and marks it as collected in place of a new sale.
 
-use super::Visit;
+use super::ListEditor;
 use super::line::ScanLine;
 use super::list::ListError;
 use super::page::{Button, ButtonLink, Report};
@@ -15,17 +15,17 @@ use order_rules::step_obstacle::{has_test_money, step_obstacle};
 use shop::order_reader::listing::{ListedOrder, Tab};
 use shop::orders::packing::{StaffStep, copies_to_pack};
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     /// Names packed orders with a book; `None` if there are none. `hint` says what follows for the scanned copy.
     pub(super) fn advice_on_packed(&self, item: ItemId, orders: &[ListedOrder], hint: &str) -> Option<Advice> {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let mut advice = Advice::default();
         let (collected, packed): (Vec<_>, Vec<_>) =
             orders.iter().partition(|listed| listed.order.fulfilment() == Fulfilment::Shipped);
         let mut numbers = Vec::new();
         for listed in packed.iter().take(MAX_NAMED_ORDERS as usize) {
             let order = &listed.order;
-            let link = ButtonLink { new_tab: true, ..ButtonLink::to_order(self.texts, order.number) };
+            let link = ButtonLink { new_tab: true, ..ButtonLink::to_order(self.desk.texts, order.number) };
             numbers.push(order.number.short());
             if !self.list.mode.is_sale() || !Tab::ToCollect.contains(order) {
                 advice.links.push(link);
@@ -51,12 +51,12 @@ impl Visit<'_> {
 
     /// Names the customer, the copies and the open amount, because a handover can't be undone.
     fn handover_label(&self, ListedOrder { order, customer }: &ListedOrder) -> String {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let due_cents = order.payment_due_cents();
         let details = [
             customer.as_ref().map(|customer| customer.name.as_str().to_owned()),
-            Some(self.texts.checkout().items().format(copies_to_pack(order).into())),
-            (due_cents > 0).then(|| texts.to_pay(self.texts.money(due_cents, &self.shop.currency))),
+            Some(self.desk.texts.checkout().items().format(copies_to_pack(order).into())),
+            (due_cents > 0).then(|| texts.to_pay(self.desk.texts.money(due_cents, &self.desk.shop.currency))),
         ];
         texts.hand_over_order(order.number.short(), details.into_iter().flatten().collect::<Vec<_>>().join(", "))
     }
@@ -66,7 +66,7 @@ impl Visit<'_> {
         let mut lines = Vec::new();
         for line in self.list.lines.iter().filter(|line| line.sellable() < line.copies) {
             let Some(item) = line.item() else { continue };
-            let orders = self.shop.buying.counter.orders_at_counter(item).await.unwrap_or_default();
+            let orders = self.desk.shop.buying.counter.orders_at_counter(item).await.unwrap_or_default();
             if orders.iter().any(|listed| Tab::ToCollect.contains(&listed.order)) {
                 lines.push(ScanLine { copies: line.copies - line.sellable(), stock: Some(0), ..line.clone() });
             }
@@ -79,31 +79,31 @@ impl Visit<'_> {
         if self.list.is_sent {
             return self.refuse_change(ListError::Sent);
         }
-        let texts = self.texts.desk_scan();
-        let Ok(order) = self.shop.order_reader.by_number(number).await else {
+        let texts = self.desk.texts.desk_scan();
+        let Ok(order) = self.desk.shop.order_reader.by_number(number).await else {
             self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_collected(), texts.try_again());
             return;
         };
 
-        let step = StaffStep { shown_copies: Some(copies), ..StaffStep::new(&order, self.session.who()) };
+        let step = StaffStep { shown_copies: Some(copies), ..StaffStep::new(&order, self.desk.who()) };
         let report = if is_ready(&order) {
-            match self.shop.orders.advance_order(step, Fulfilment::Shipped).await {
+            match self.desk.shop.orders.advance_order(step, Fulfilment::Shipped).await {
                 Ok(_) => {
                     self.list.subtract(&order);
                     Report::success(texts.collection_saved(), texts.collected(number.short()))
                 }
                 Err(problem) => {
-                    Report::problem(StatusCode::CONFLICT, texts.not_collected(), refusal(self.texts, &problem))
+                    Report::problem(StatusCode::CONFLICT, texts.not_collected(), refusal(self.desk.texts, &problem))
                 }
             }
         } else {
             Report::problem(
                 StatusCode::CONFLICT,
                 texts.not_collected(),
-                texts.order_changed(number.short(), state_badge(self.texts, &order).label),
+                texts.order_changed(number.short(), state_badge(self.desk.texts, &order).label),
             )
         };
-        self.report = Report { link: Some(ButtonLink::to_order(self.texts, number)), ..report };
+        self.report = Report { link: Some(ButtonLink::to_order(self.desk.texts, number)), ..report };
     }
 }
 

@@ -1,10 +1,10 @@
 //! The scanning page: the result of the last request, a part of the list, and the button that books it.
 
-use super::Visit;
+use super::ListEditor;
 use super::line::{Article, ScanLine};
 use super::list::Mode;
 use super::row::{Caption, Row, is_outdated, numbers};
-use crate::page::{DeskFrame, Section, frame};
+use crate::page::{DeskFrame, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
@@ -16,7 +16,7 @@ use shop::buying::counter::UnscannedQuery;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use text::Texts;
-use web::page::{Frame, private_page};
+use web::page::private_page;
 use wire::count::ShelfStock;
 
 /// Lines on a page. Every scan renders them again.
@@ -60,8 +60,8 @@ pub(super) struct Choice {
 }
 
 impl Choice {
-    pub(super) fn new(visit: &Visit<'_>, book: &Book) -> Self {
-        Self { item: book.id(), caption: Caption::new(visit, book) }
+    pub(super) fn new(editor: &ListEditor<'_>, book: &Book) -> Self {
+        Self { item: book.id(), caption: Caption::new(editor, book) }
     }
 }
 
@@ -101,8 +101,7 @@ impl Report {
 #[derive(Template)]
 #[template(path = "pages/desk/scan.html")]
 struct ScanPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     mode: Mode,
     /// The hidden fields that the browser keeps.
     state: [(&'static str, String); 4],
@@ -140,7 +139,7 @@ impl ScanPage {
             Mode::Count => ModeCard { mode, name: texts.count(), hint: texts.count_hint() },
             Mode::Phone => ModeCard { mode, name: texts.phone(), hint: texts.phone_hint() },
         };
-        Mode::ALL.into_iter().filter(|mode| self.desk.is_administrator || !mode.is_count()).map(describe).collect()
+        Mode::ALL.into_iter().filter(|mode| self.frame.is_administrator || !mode.is_count()).map(describe).collect()
     }
 }
 
@@ -173,13 +172,13 @@ struct UnscannedRow {
     line: String,
 }
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     pub(super) async fn render(mut self) -> HttpResponse {
         let mode = self.list.mode;
         self.view.is_review &= mode.is_count() && !self.list.is_sent;
         self.assign_new_copies().await;
         if self.list.lines.iter().any(|line| !line.earmarks.is_empty()) {
-            self.ordered = self.shop.stock.on_order.order_book().await.unwrap_or_default();
+            self.ordered = self.desk.shop.stock.on_order.order_book().await.unwrap_or_default();
         }
         let shelves = self.read_shelves().await;
         if mode.is_sale() && !self.list.is_sent {
@@ -196,8 +195,7 @@ impl Visit<'_> {
         let heading = self.heading();
         let empty = self.empty_text();
         let page = ScanPage {
-            frame: frame(self.request, self.texts.desk().scan()),
-            desk: DeskFrame::new(self.shop, &self.session, Section::Scan),
+            frame: self.desk.frame(Section::Scan, self.desk.texts.desk().scan()),
             mode,
             state: [
                 ("list", self.list.to_string()),
@@ -223,15 +221,16 @@ impl Visit<'_> {
     }
 
     async fn total(&self) -> Option<String> {
+        let shop = &self.desk.shop;
         let basket = self.list.basket().filter(|_| self.list.mode.is_sale())?;
-        let lines = self.shop.buying.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
-        let settings = self.shop.settings.current();
-        let amounts = settings.pricing.quote(None, &lines, settings.today(), &self.shop.currency);
-        Some(self.texts.money(amounts.total_cents(), &self.shop.currency))
+        let lines = shop.buying.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
+        let settings = shop.settings.current();
+        let amounts = settings.pricing.quote(None, &lines, settings.today(), &shop.currency);
+        Some(self.desk.texts.money(amounts.total_cents(), &shop.currency))
     }
 
     pub(super) async fn book(&self, item: Option<ItemId>) -> Option<Arc<Book>> {
-        Some(self.shop.books.browse.book(item?, &Seen::default()).await.ok()?.value)
+        Some(self.desk.shop.books.browse.book(item?, &Seen::default()).await.ok()?.value)
     }
 
     /// Returns the shelves that the page depends on; none if no catalog answers.
@@ -243,12 +242,12 @@ impl Visit<'_> {
             let shown = lines.iter().skip(page_start(self.view.from, lines.len())).take(PAGE_SIZE);
             shown.filter_map(ScanLine::item).collect()
         };
-        self.shop.buying.counter.shelves(&items).await.unwrap_or_default()
+        self.desk.shop.buying.counter.shelves(&items).await.unwrap_or_default()
     }
 
     async fn refresh_sale(&mut self, shelves: &Shelves) {
         let books = join_all(shelves.keys().map(|item| self.book(Some(*item)))).await;
-        let sourcing = &self.shop.books.sourcing;
+        let sourcing = &self.desk.shop.books.sourcing;
         let for_sale = |((item, shelf), book): ((&ItemId, &ShelfStock), Option<Arc<Book>>)| {
             (
                 *item,
@@ -261,13 +260,13 @@ impl Visit<'_> {
         };
         self.note_stock(shelves.iter().zip(books.clone()).map(for_sale));
         for book in books.iter().flatten() {
-            self.list.decide_wait(book.state(), self.shop.settings.current().today());
+            self.list.decide_wait(book.state(), self.desk.shop.settings.current().today());
         }
     }
 
     /// Returns the heading of the list.
     fn heading(&self) -> &'static str {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         match self.list.mode {
             Mode::HandOver => texts.to_hand_over(),
             Mode::Receive => texts.to_receive(),
@@ -279,7 +278,7 @@ impl Visit<'_> {
 
     /// Returns the text for a list without rows.
     fn empty_text(&self) -> &'static str {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         match self.list.mode {
             Mode::HandOver => texts.empty_hand_over(),
             Mode::Receive => texts.empty_receive(),
@@ -290,9 +289,9 @@ impl Visit<'_> {
     }
 
     fn tally(&self, listed: usize) -> String {
-        let (texts, lines) = (self.texts.desk_scan(), self.list.lines.len());
+        let (texts, lines) = (self.desk.texts.desk_scan(), self.list.lines.len());
         let (copies, left_out) = self.list.copies();
-        let items = self.texts.checkout().items().format(copies);
+        let items = self.desk.texts.checkout().items().format(copies);
         match left_out {
             _ if lines == 0 => String::new(),
             _ if self.view.is_review => texts.titles_match((lines - listed) as u64),
@@ -303,29 +302,29 @@ impl Visit<'_> {
     }
 
     fn pager(&self, from: usize, lines: usize) -> Option<Pager> {
-        let (texts, end) = (self.texts.desk_scan(), lines.min(from + PAGE_SIZE));
+        let (texts, end) = (self.desk.texts.desk_scan(), lines.min(from + PAGE_SIZE));
         let button = |from: usize, label: &str| Button { value: format!("page {from}"), label: label.into() };
         let newer = from.checked_sub(PAGE_SIZE).map(|from| button(from, texts.newer()));
         let older = (end < lines).then(|| button(end, texts.older()));
-        let [first, last, total] = [from + 1, end, lines].map(|number| self.texts.number(number as u64));
+        let [first, last, total] = [from + 1, end, lines].map(|number| self.desk.texts.number(number as u64));
         let buttons = newer.into_iter().chain(older).collect();
         (lines > PAGE_SIZE).then(|| Pager { text: texts.lines_shown(first, last, total), buttons })
     }
 
     fn footer(&self, shelves: &Shelves) -> Footer {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let (copies, left_out) = self.list.copies();
         let book = |label: String| Button { value: "book".into(), label };
         if self.list.is_sent {
             let (lead, button) = (texts.was_sent().into(), book(texts.send_again().into()));
             return Footer { lead, hint: texts.send_again_hint(), button, is_ready: true };
         }
-        let items = self.texts.checkout().items().format(copies);
+        let items = self.desk.texts.checkout().items().format(copies);
         let lists_unrecognised = self.list.lines.iter().any(|line| self.unrecognised_code(line).is_some());
         let earmarked: u64 = self.list.lines.iter().map(|line| u64::from(line.earmarked())).sum();
         let lead = match left_out {
             0 if earmarked > 0 => {
-                self.texts.desk_waiting().aside_and_shelf(earmarked, copies.saturating_sub(earmarked))
+                self.desk.texts.desk_waiting().aside_and_shelf(earmarked, copies.saturating_sub(earmarked))
             }
             0 => String::new(),
             _ if lists_unrecognised => texts.will_list_unrecognised().into(),
@@ -336,8 +335,8 @@ impl Visit<'_> {
             Mode::HandOver => (texts.no_money(), book(texts.hand_over_items(items)), copies > 0),
             Mode::Receive if copies == 0 && lists_unrecognised => ("", book(texts.send_aside().into()), true),
             Mode::Receive if earmarked > 0 => {
-                let hint =
-                    self.shop.settings.current().sender().map_or("", |_| self.texts.desk_waiting().mail_follows());
+                let settings = self.desk.shop.settings.current();
+                let hint = settings.sender().map_or("", |_| self.desk.texts.desk_waiting().mail_follows());
                 (hint, book(texts.receive_items(items)), true)
             }
             Mode::Receive => (texts.receive_effect(), book(texts.receive_items(items)), copies > 0),
@@ -347,7 +346,7 @@ impl Visit<'_> {
                     line.item().and_then(|item| shelves.get(&item)).is_some_and(|shelf| !is_outdated(line, *shelf))
                 };
                 let titles = self.list.lines.iter().filter(is_current).count() as u64;
-                (texts.count_effect(), book(texts.book_count(self.texts.titles(titles))), titles > 0)
+                (texts.count_effect(), book(texts.book_count(self.desk.texts.titles(titles))), titles > 0)
             }
             Mode::Count => (texts.review_hint(), Button { value: "review".into(), label: texts.review().into() }, true),
         };
@@ -355,15 +354,15 @@ impl Visit<'_> {
     }
 
     async fn unscanned(&self) -> UnscannedPart {
-        let (texts, view) = (self.texts.desk_scan(), &self.view);
+        let (texts, view) = (self.desk.texts.desk_scan(), &self.view);
         let scanned = self.list.items().into_iter().collect();
         let query =
             UnscannedQuery { scanned: &scanned, shelf: &view.shelf, after: view.after, limit: UNSCANNED_PAGE_SIZE };
-        let Ok(found) = self.shop.buying.counter.unscanned(query).await else {
+        let Ok(found) = self.desk.shop.buying.counter.unscanned(query).await else {
             return UnscannedPart { hint: texts.no_catalog(), ..UnscannedPart::default() };
         };
         let rows = found.books.iter().map(|(book, shelf)| UnscannedRow {
-            title: self.texts.offer_title(book),
+            title: self.desk.texts.offer_title(book),
             numbers: numbers(self, book),
             expected: self.expected_copies(*shelf),
             line: ScanLine::new(Article::Book(book.id), 0, Some(shelf.copies())).to_string(),

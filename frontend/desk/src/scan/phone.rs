@@ -4,11 +4,10 @@ use super::line::ScanLine;
 use super::list::{Mode, ScanList};
 use super::staff_discount::{self, DiscountForm};
 use super::{encode, parse_list};
-use crate::access::{Seller, SellerForm, is_administrator};
-use crate::page::{DeskFrame, Section, frame};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::{DeskFrame, PageResult, Section};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::customer::{Handover, Payment};
 use domain::discount::discount_cents;
@@ -20,31 +19,25 @@ use domain::{Money, OrderNumber, Problem};
 use pricing::{Contents, Destination, Discount, QuoteLine};
 use public_api::customer::Customer;
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use session::Seen;
 use settings::{Recipient, RecipientError, ShopSettings, payment_method};
-use shop::Shop;
 use shop::buying::checkout::PurchaseError;
 use shop::common::derived_key;
 use shop::orders::totals::Totals;
-use shop::people::staff_sessions::OperatorSession;
 use std::sync::Arc;
-use text::{Language, Texts};
+use text::Language;
 use web::customer_form::{ContactHints, CustomerForm, EmailRule};
-use web::failure::PageRefusal;
 use web::field::{Choice, Control, Field};
 use web::form_error::Error;
 use web::form_fields::{FieldReader, Fields};
-use web::page::{Frame, private_page, see_other, title_of};
+use web::page::{private_page, see_other, title_of};
 use web::payment_choice::online_obstacle;
 use web::rate_choice::{self, RateChoice, RateOption};
-use web::visitor;
 
 #[derive(Template)]
 #[template(path = "pages/desk/scan_phone.html")]
 struct PhonePage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     list: String,
     /// The address of the list.
     back: String,
@@ -105,9 +98,7 @@ struct PhoneForm {
 
 /// An order that is being entered.
 struct PhoneOrder<'a> {
-    shop: &'a Shop,
-    request: &'a HttpRequest,
-    texts: Texts,
+    desk: &'a Desk,
     settings: Arc<ShopSettings>,
     list: ScanList,
     customer: CustomerForm,
@@ -120,58 +111,46 @@ pub(super) fn href(list: &ScanList) -> String {
 }
 
 /// Shows the empty form.
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let form: PhoneForm = parse_pairs(request.query_string().as_bytes())?;
-    let order = PhoneOrder::new(&shop, &request, shop.settings.current(), CustomerForm::default(), form)?;
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let form: PhoneForm = desk.query()?;
+    let order = PhoneOrder::new(&desk, desk.shop.settings.current(), CustomerForm::default(), form)?;
     if order.list.basket().is_none() {
         return Ok(see_other(&super::href(&order.list)));
     }
-    Ok(order.render(&session, StatusCode::OK, Vec::new()).await)
+    Ok(order.render(StatusCode::OK, Vec::new()).await)
 }
 
 /// Places the order, and redirects to an empty list.
-pub(crate) async fn place(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn place(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
     let (customer, form): (CustomerForm, PhoneForm) = CustomerForm::split(fields)?;
-    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
-    let mut order = PhoneOrder::new(&shop, &request, settings, customer, form)?;
+    let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let mut order = PhoneOrder::new(&desk, settings, customer, form)?;
     let (status, errors) = match order.list.basket().filter(|_| order.form.update.is_empty()) {
         None => (StatusCode::OK, Vec::new()),
-        Some(basket) => match Box::pin(order.place(basket, &session)).await {
+        Some(basket) => match Box::pin(order.place(basket)).await {
             Ok(number) => return Ok(see_other(&format!("/desk/scan?mode=phone&placed={number}"))),
             Err(failure) => failure,
         },
     };
-    Ok(order.render(&session, status, errors).await)
+    Ok(order.render(status, errors).await)
 }
 
 impl<'a> PhoneOrder<'a> {
     fn new(
-        shop: &'a Shop,
-        request: &'a HttpRequest,
+        desk: &'a Desk,
         settings: Arc<ShopSettings>,
         customer: CustomerForm,
         form: PhoneForm,
     ) -> Result<Self, Problem> {
         let list = parse_list(Mode::Phone, &form.list)?;
-        Ok(Self { shop, request, texts: visitor::texts(request), settings, list, customer, form })
+        Ok(Self { desk, settings, list, customer, form })
     }
 
-    async fn place(
-        &mut self,
-        basket: Basket,
-        session: &OperatorSession,
-    ) -> Result<OrderNumber, (StatusCode, Vec<Error>)> {
-        let texts = self.texts.desk_scan();
+    async fn place(&mut self, basket: Basket) -> Result<OrderNumber, (StatusCode, Vec<Error>)> {
+        let shop = &self.desk.shop;
+        let texts = self.desk.texts.desk_scan();
         let seen = Seen::default();
-        let contents = self.shop.buying.checkout.contents(basket.lines().iter().map(|line| line.item), &seen).await;
+        let contents = shop.buying.checkout.contents(basket.lines().iter().map(|line| line.item), &seen).await;
         let contents =
             contents.map_err(|_| (StatusCode::SERVICE_UNAVAILABLE, vec![Error::in_field("", texts.order_again())]))?;
         let mut recipient = self.recipient(contents).map_err(|errors| (StatusCode::UNPROCESSABLE_ENTITY, errors))?;
@@ -179,27 +158,27 @@ impl<'a> PhoneOrder<'a> {
             self.customer.has_billing = "yes".into();
             return Err((
                 StatusCode::UNPROCESSABLE_ENTITY,
-                vec![Error::in_field("billing_street", self.texts.duties().needs_address())],
+                vec![Error::in_field("billing_street", self.desk.texts.duties().needs_address())],
             ));
         }
         if let Some(reason) = self.obstacle_to_link(&recipient) {
             return Err((StatusCode::UNPROCESSABLE_ENTITY, vec![Error::in_field("payment", reason)]));
         }
         let is_discounted = recipient.discount().is_some();
-        if is_discounted && !is_administrator(self.shop, session) {
+        if is_discounted && !self.desk.is_administrator() {
             let quoted = self.quote_lines().await.map_err(|reason| Error::in_field("", reason));
-            let check = quoted.and_then(|quoted| staff_discount::check_for_seller(&quoted, self.texts));
+            let check = quoted.and_then(|quoted| staff_discount::check_for_seller(&quoted, self.desk.texts));
             check.map_err(|error| (StatusCode::UNPROCESSABLE_ENTITY, vec![error]))?;
         }
         recipient.awaited = self.awaited().await;
         let result = match self.form.amount.parse() {
-            Ok(cents) => self.shop.buying.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,
+            Ok(cents) => shop.buying.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,
             Err(_) => Ok(None),
         };
         let (status, reason) = match result {
             Ok(Some(order)) => {
                 if is_discounted {
-                    self.shop.changes.record(session.who(), Note::DiscountGiven(order.number.short())).await;
+                    shop.changes.record(self.desk.who(), Note::DiscountGiven(order.number.short())).await;
                 }
                 return Ok(order.number);
             }
@@ -209,16 +188,16 @@ impl<'a> PhoneOrder<'a> {
                 let mut do_all_wait = true;
                 for line in lines {
                     self.list.set_stock(line.item, line.left.unwrap_or(0));
-                    let book = self.shop.books.browse.book(line.item, &Seen::default()).await;
+                    let book = shop.books.browse.book(line.item, &Seen::default()).await;
                     do_all_wait &=
                         book.is_ok_and(|found| self.list.decide_wait(found.value.state(), self.settings.today()));
-                    titles.push(title_of(self.shop, self.texts, line.item).await);
+                    titles.push(title_of(shop, self.desk.texts, line.item).await);
                 }
                 let titles = titles.join("; ");
                 (
                     StatusCode::CONFLICT,
                     if do_all_wait {
-                        self.texts.desk_waiting().waits_now(titles)
+                        self.desk.texts.desk_waiting().waits_now(titles)
                     } else {
                         texts.sold_meanwhile(titles)
                     },
@@ -236,22 +215,22 @@ impl<'a> PhoneOrder<'a> {
     /// Returns why the customer could not pay through a link.
     fn obstacle_to_link(&self, recipient: &Recipient) -> Option<String> {
         let total_cents = self.form.amount.parse().ok();
-        recipient.pays_online().then(|| online_obstacle(self.shop, self.texts, total_cents))?
+        recipient.pays_online().then(|| online_obstacle(&self.desk.shop, self.desk.texts, total_cents))?
     }
 
     async fn awaited(&self) -> Vec<AwaitedLine> {
         let items = self.list.lines.iter().filter(|line| line.waits).filter_map(ScanLine::item);
-        let books = self.shop.books.browse.known_books(items.clone().collect()).await.unwrap_or_default();
+        let books = self.desk.shop.books.browse.known_books(items.clone().collect()).await.unwrap_or_default();
         let expectation = |item| {
             books
                 .get(&item)
-                .map_or(Expectation::NoDate, |book| self.shop.books.sourcing.staff_expectation(book.state()))
+                .map_or(Expectation::NoDate, |book| self.desk.shop.books.sourcing.staff_expectation(book.state()))
         };
         items.map(|item| AwaitedLine { item, expectation: expectation(item) }).collect()
     }
 
     fn recipient(&self, contents: Contents) -> Result<Recipient, Vec<Error>> {
-        let texts = self.texts;
+        let texts = self.desk.texts;
         let mut reader = FieldReader::new(texts);
         let customer = self.customer.read_with(EmailRule::OrPhone, self.handover(), &mut reader);
         let note = reader.optional("note", texts.checkout().note(), &self.form.note);
@@ -277,8 +256,13 @@ impl<'a> PhoneOrder<'a> {
         });
         let Some(customer) = customer.filter(|_| reader.errors.is_empty()) else { return Err(reader.errors) };
         let customer = Customer { delivery_rate, note, gift_message, ..customer };
-        let recipient =
-            self.settings.phone_recipient(customer, contents, self.payment(), self.language(), &self.shop.currency);
+        let recipient = self.settings.phone_recipient(
+            customer,
+            contents,
+            self.payment(),
+            self.language(),
+            &self.desk.shop.currency,
+        );
         let mut recipient = recipient.map_err(|error| match error {
             RecipientError::NoDelivery(error) => vec![rate_choice::explain(error, texts)],
             RecipientError::PaymentNotOffered(..) => vec![not_offered],
@@ -295,8 +279,8 @@ impl<'a> PhoneOrder<'a> {
     }
 
     fn discount(&self) -> Result<Option<Discount>, Error> {
-        let currency = &self.shop.currency;
-        self.discount_form().read(self.texts, currency, self.settings.discount_rules(currency))
+        let currency = &self.desk.shop.currency;
+        self.discount_form().read(self.desk.texts, currency, self.settings.discount_rules(currency))
     }
 
     /// The reasons for which the order can be tax-free; none in a shop without tax rates.
@@ -342,25 +326,26 @@ impl<'a> PhoneOrder<'a> {
     }
 
     fn language(&self) -> Language {
-        self.form.language.parse().unwrap_or(self.texts.language)
+        self.form.language.parse().unwrap_or(self.desk.texts.language)
     }
 
     /// Returns the books at their prices, or why those are not known.
     async fn quote_lines(&self) -> Result<Vec<QuoteLine>, String> {
-        let unknown = self.texts.desk_scan().no_total();
+        let unknown = self.desk.texts.desk_scan().no_total();
         let basket = self.list.basket().ok_or(unknown)?;
         let discount = self.discount().map_err(|error| error.text)?;
-        let quote = self.shop.buying.checkout.quote_with(basket.lines(), discount.as_ref(), &Seen::default()).await;
-        quote.ok_or(unknown)?.map_err(|reason| staff_discount::explain(reason, self.texts).text)
+        let quote =
+            self.desk.shop.buying.checkout.quote_with(basket.lines(), discount.as_ref(), &Seen::default()).await;
+        quote.ok_or(unknown)?.map_err(|reason| staff_discount::explain(reason, self.desk.texts).text)
     }
 
     async fn summary_lines(&self, quoted: &[QuoteLine]) -> Vec<SummaryLine> {
         let awaited = self.awaited().await;
         let mut lines = Vec::new();
         for line in quoted.iter().map(|quote| quote.line) {
-            let (copies, title) = (line.quantity.units(), title_of(self.shop, self.texts, line.item).await);
+            let (copies, title) = (line.quantity.units(), title_of(&self.desk.shop, self.desk.texts, line.item).await);
             let expectation = awaited.iter().find(|awaited| awaited.item == line.item).map(|line| line.expectation);
-            let money = |price: Money| self.texts.money(price.times(copies), &self.shop.currency);
+            let money = |price: Money| self.desk.texts.money(price.times(copies), &self.desk.shop.currency);
             let regular = line.regular.map(|regular| money(regular.price()));
             lines.push(SummaryLine { copies, title, price: money(line.cost), regular, expectation });
         }
@@ -369,7 +354,7 @@ impl<'a> PhoneOrder<'a> {
 
     /// Returns the total in cents with its rows, or why there is none.
     fn total(&self, quoted: &[QuoteLine]) -> Result<(u64, Totals), String> {
-        let (texts, currency) = (self.texts, &self.shop.currency);
+        let (texts, currency) = (self.desk.texts, &self.desk.shop.currency);
         let shipment = self.rate_choice(quoted).map(|choice| choice.shipment()).transpose();
         let shipment = shipment.map_err(|_| texts.desk_scan().no_rate())?;
         let taxes = self.settings.pricing.taxes(self.destination().as_ref(), self.settings.today(), currency);
@@ -383,11 +368,12 @@ impl<'a> PhoneOrder<'a> {
     }
 
     fn extra_fields(&self, errors: &[Error]) -> Fields {
+        let texts = self.desk.texts;
         let languages = Language::choices().map(|language| Choice::new(language.tag(), language.name()));
         let language = Field {
             control: Control::from_choices(languages.collect(), self.language().in_country(None).tag()),
             class: "half",
-            ..Field::new("language", self.texts.desk_scan().customer_language())
+            ..Field::new("language", texts.desk_scan().customer_language())
         };
         let message = |name, label, text: &str| Field {
             value: text.into(),
@@ -395,16 +381,15 @@ impl<'a> PhoneOrder<'a> {
             is_optional: true,
             ..Field::new(name, label)
         };
-        let note = message("note", self.texts.checkout().note(), &self.form.note);
-        let gift = message("gift_message", self.texts.checkout().gift_message(), &self.form.gift_message);
-        Fields::new(self.texts, vec![language, note, gift.with_control(Control::Lines(2))], errors)
-            .without_autocomplete()
+        let note = message("note", texts.checkout().note(), &self.form.note);
+        let gift = message("gift_message", texts.checkout().gift_message(), &self.form.gift_message);
+        Fields::new(texts, vec![language, note, gift.with_control(Control::Lines(2))], errors).without_autocomplete()
     }
 
     fn exemption_field(&self, errors: &[Error]) -> Option<Fields> {
-        let words = self.texts.tax();
-        let reasons =
-            self.exemptions().iter().map(|reason| Choice::new(reason.as_str(), self.texts.exemption(*reason)));
+        let texts = self.desk.texts;
+        let words = texts.tax();
+        let reasons = self.exemptions().iter().map(|reason| Choice::new(reason.as_str(), texts.exemption(*reason)));
         let choices = std::iter::once(Choice::new("", words.with_tax())).chain(reasons).collect();
         let hint =
             if self.settings.adds_tax() { words.exemption_lowers_total() } else { words.exemption_keeps_total() };
@@ -413,16 +398,17 @@ impl<'a> PhoneOrder<'a> {
             hint: hint.into(),
             ..Field::new("exemption", words.exemption_title())
         };
-        (!self.exemptions().is_empty()).then(|| Fields::new(self.texts, vec![field], errors))
+        (!self.exemptions().is_empty()).then(|| Fields::new(texts, vec![field], errors))
     }
 
-    async fn render(&self, session: &OperatorSession, status: StatusCode, errors: Vec<Error>) -> HttpResponse {
-        let (texts, customer, handover) = (self.texts, &self.customer, self.handover());
+    async fn render(&self, status: StatusCode, errors: Vec<Error>) -> HttpResponse {
+        let (texts, customer, handover) = (self.desk.texts, &self.customer, self.handover());
         let is_delivery = handover == Handover::Delivery;
         let quoted = self.quote_lines().await;
         let known = quoted.as_deref().unwrap_or_default();
         let goods_cents = known.iter().map(|one| one.line.cost.times(one.line.quantity.units())).sum();
-        let rates = self.rate_choice(known).map(|choice| choice.options(texts, &self.shop.currency, &[goods_cents]));
+        let rates =
+            self.rate_choice(known).map(|choice| choice.options(texts, &self.desk.shop.currency, &[goods_cents]));
         let payment_choice = |method: Payment| {
             let label = if method.is_online() {
                 texts.desk_scan().payment_link(self.settings.advance_days().into())
@@ -436,8 +422,7 @@ impl<'a> PhoneOrder<'a> {
         let hints =
             ContactHints { email: texts.desk_scan().email_hint(), phone: texts.desk_scan().phone_number_hint() };
         let page = PhonePage {
-            frame: frame(self.request, texts.desk_scan().phone()),
-            desk: DeskFrame::new(self.shop, session, Section::Scan),
+            frame: self.desk.frame(Section::Scan, texts.desk_scan().phone()),
             list: self.list.to_string(),
             back: super::href(&self.list),
             confirmed_email: customer.email_to_confirm(&errors).into(),

@@ -4,8 +4,7 @@ use super::line::{Article, ScanLine};
 use super::list::Mode;
 use super::offers::Meaning;
 use super::page::{Button, ButtonLink};
-use super::{Visit, encode, fresh_key, href};
-use crate::access::role;
+use super::{ListEditor, encode, fresh_key, href};
 use crate::scan::earmarks::EarmarkRow;
 use domain::calendar::Date;
 use domain::code::Code;
@@ -14,7 +13,6 @@ use domain::waiting::Expectation;
 use domain::{Fulfilment, Isbn, ItemId, ItemState};
 use shop::books::browse::Book;
 use shop::order_reader::listing::{ListedOrder, OrderFilter, Page, Tab};
-use shop::people::accounts::staff::Role;
 use web::page::cover_href;
 use wire::count::ShelfStock;
 
@@ -35,18 +33,18 @@ pub(super) struct Caption {
 }
 
 impl Caption {
-    pub(super) fn new(visit: &Visit<'_>, book: &Book) -> Self {
-        let (texts, state) = (visit.texts, book.state());
-        let price = texts.money(state.price_at(serve::clock::now_ms()).cents().into(), &visit.shop.currency);
-        let details = [joined([texts.authors(&state.authors.value), price]), numbers(visit, state)];
+    pub(super) fn new(editor: &ListEditor<'_>, book: &Book) -> Self {
+        let (texts, state) = (editor.desk.texts, book.state());
+        let price = texts.money(state.price_at(serve::clock::now_ms()).cents().into(), &editor.desk.shop.currency);
+        let details = [joined([texts.authors(&state.authors.value), price]), numbers(editor, state)];
         let details = details.into_iter().filter(|line| !line.is_empty()).collect();
         Self { cover: cover_href(book), title: texts.offer_title(state), details }
     }
 }
 
 /// Returns the ISBN or the item number of a book, and its shelf.
-pub(super) fn numbers(visit: &Visit<'_>, book: &ItemState) -> String {
-    let texts = visit.texts.desk_scan();
+pub(super) fn numbers(editor: &ListEditor<'_>, book: &ItemState) -> String {
+    let texts = editor.desk.texts.desk_scan();
     let number = match book.isbn.value.filter(|_| book.is_new()) {
         Some(isbn) => texts.isbn(isbn),
         None if book.sku.value.is_empty() => String::new(),
@@ -91,23 +89,24 @@ pub(super) struct Advice {
     pub(super) buttons: Vec<Button>,
 }
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     /// Returns the row of a line. `book` and `standing` are `None` if they can't be read now.
     pub(super) async fn row(&self, line: &ScanLine, book: Option<&Book>, standing: Option<ShelfStock>) -> Row {
-        let removal = self.texts.desk_scan().remove_from_list();
+        let texts = self.desk.texts;
+        let removal = texts.desk_scan().remove_from_list();
         let row = Row { article: line.article.to_string(), copies: line.copies, removal, ..Row::default() };
         let item = match &line.article {
             Article::Book(item) => *item,
             Article::Unknown(code) => return self.code_row(code, row).await,
         };
-        let unnamed = || Caption { title: self.texts.unnamed_book(item), ..Caption::default() };
+        let unnamed = || Caption { title: texts.unnamed_book(item), ..Caption::default() };
         let caption = book.map_or_else(unnamed, |book| Caption::new(self, book));
         let row = Row { id: item.to_string(), caption, ..row };
         if self.list.is_sent {
-            return Row { stock: self.texts.desk_scan().awaits_confirmation().into(), ..row };
+            return Row { stock: texts.desk_scan().awaits_confirmation().into(), ..row };
         }
         let is_archived = book.is_some_and(|book| book.state().is_archived());
-        let embargo = book.and_then(|book| self.shop.books.sourcing.embargo(book.state()));
+        let embargo = book.and_then(|book| self.desk.shop.books.sourcing.embargo(book.state()));
         let row = match (self.list.mode, standing) {
             _ if is_archived && line.for_shelf() > 0 && !line.earmarks.is_empty() => {
                 self.earmarked_row(item, line, self.archived_row(item, row).await).await
@@ -117,7 +116,7 @@ impl Visit<'_> {
             (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row).await,
             (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, standing, row).await,
             (Mode::Receive, Some(standing)) => {
-                Row { stock: self.texts.desk_scan().stock_after(standing.for_sale + u64::from(line.copies)), ..row }
+                Row { stock: texts.desk_scan().stock_after(standing.for_sale + u64::from(line.copies)), ..row }
             }
             (Mode::Count, Some(standing)) => self.count_row(item, line, standing, row).await,
             (Mode::Receive | Mode::Count, None) => row,
@@ -130,18 +129,19 @@ impl Visit<'_> {
     }
 
     fn awaited_row(&self, book: Option<&Book>, row: Row) -> Row {
-        let sourcing = &self.shop.books.sourcing;
+        let texts = self.desk.texts;
+        let sourcing = &self.desk.shop.books.sourcing;
         let remark = match book.map(Book::state) {
-            Some(book) if sourcing.supply(book) == Supply::Unobtainable => self.texts.waiting().unobtainable().into(),
-            book => self.texts.wait_date(book.map_or(Expectation::NoDate, |book| sourcing.staff_expectation(book))),
+            Some(book) if sourcing.supply(book) == Supply::Unobtainable => texts.waiting().unobtainable().into(),
+            book => texts.wait_date(book.map_or(Expectation::NoDate, |book| sourcing.staff_expectation(book))),
         };
-        Row { stock: self.texts.desk_waiting().to_be_ordered().into(), remark, ..row }
+        Row { stock: texts.desk_waiting().to_be_ordered().into(), remark, ..row }
     }
 
     /// Changes the row of a book that must not be sold before `day`.
     fn early_row(&self, day: Date, row: Row) -> Row {
-        let words = self.texts.desk_waiting();
-        let date = self.texts.wait_date(Expectation::OnSale(day));
+        let words = self.desk.texts.desk_waiting();
+        let date = self.desk.texts.wait_date(Expectation::OnSale(day));
         let advice = |text| Some(Advice { text, ..Advice::default() });
         match self.list.mode {
             Mode::HandOver => {
@@ -161,7 +161,7 @@ impl Visit<'_> {
                 None => row,
             },
             Ok(Meaning::OnlyUsed) => Row {
-                advice: row.advice.map(|advice| Advice { lead: self.texts.used_books().only_used(), ..advice }),
+                advice: row.advice.map(|advice| Advice { lead: self.desk.texts.used_books().only_used(), ..advice }),
                 ..row
             },
             Ok(Meaning::Unknown) | Err(_) => row,
@@ -169,22 +169,22 @@ impl Visit<'_> {
     }
 
     fn unknown_row(&self, code: &str, row: Row) -> Row {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let is_isbn = code.parse::<Isbn>().is_ok();
-        let may_enter = role(self.shop, &self.session) == Some(Role::Administrator);
+        let may_enter = self.desk.is_administrator();
         let mut advice = Advice::default();
         if Code::read(code).is_misread_isbn() {
             advice.text = texts.misread().into();
         } else if Code::read(code).has_other_layout() {
             advice.text = texts.other_layout().into();
         } else if self.list.mode == Mode::Phone && is_isbn {
-            advice.text = self.texts.desk_waiting().enter_hint().into();
-            let label = self.texts.desk_waiting().enter_title().into();
+            advice.text = self.desk.texts.desk_waiting().enter_hint().into();
+            let label = self.desk.texts.desk_waiting().enter_title().into();
             advice.links.push(ButtonLink { href: super::new_title::href(code, &self.list), label, new_tab: false });
         } else if may_enter {
             advice.text = texts.enter_hint().into();
             advice.links.push(self.link_to_new_book(if is_isbn { "isbn" } else { "sku" }, code));
-        } else if self.list.mode == Mode::Receive && self.shop.stock.unrecognised.is_possible() {
+        } else if self.list.mode == Mode::Receive && self.desk.shop.stock.unrecognised.is_possible() {
             advice.text = texts.put_aside().into();
         } else {
             advice.text = texts.ask_to_enter().into();
@@ -207,16 +207,16 @@ impl Visit<'_> {
         let new_tab = with_list.len() > MAX_RETURN_LENGTH;
         let next = if new_tab { format!("/desk/scan?mode={}", self.list.mode.name()) } else { with_list };
         let href = format!("{NEW_BOOK}?{field}={}&units=0&next={}", encode(code), encode(&next));
-        ButtonLink { href, label: self.texts.desk_scan().enter_book().into(), new_tab }
+        ButtonLink { href, label: self.desk.texts.desk_scan().enter_book().into(), new_tab }
     }
 
     async fn archived_row(&self, item: ItemId, row: Row) -> Row {
-        let (texts, is_sale) = (self.texts.desk_scan(), self.list.mode.is_sale());
+        let (texts, is_sale) = (self.desk.texts.desk_scan(), self.list.mode.is_sale());
         let link = ButtonLink { href: format!("/desk/books/{item}"), label: texts.open_book().into(), new_tab: true };
         let text = if is_sale { texts.archived_sale() } else { texts.archived_delivery() };
         let advice = Advice { text: text.into(), links: vec![link], ..Advice::default() };
         let orders = if self.list.mode == Mode::HandOver {
-            self.shop.buying.counter.orders_at_counter(item).await
+            self.desk.shop.buying.counter.orders_at_counter(item).await
         } else {
             None
         };
@@ -225,15 +225,15 @@ impl Visit<'_> {
     }
 
     async fn sale_row(&self, item: ItemId, line: &ScanLine, standing: Option<ShelfStock>, row: Row) -> Row {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let Some(for_sale) = line.stock else { return row };
         let has_copy_in_hand = self.list.mode == Mode::HandOver;
-        let packed = if has_copy_in_hand { self.shop.buying.counter.orders_at_counter(item).await } else { None };
+        let packed = if has_copy_in_hand { self.desk.shop.buying.counter.orders_at_counter(item).await } else { None };
         if let Some(left) = for_sale.checked_sub(line.copies.into()) {
             let collections: Vec<_> =
                 packed.into_iter().flatten().filter(|listed| !listed.order.is_delivery()).collect();
             let advice = self.advice_on_packed(item, &collections, texts.free_copy());
-            return Row { stock: texts.left_after(self.texts.number(left)), advice, ..row };
+            return Row { stock: texts.left_after(self.desk.texts.number(left)), advice, ..row };
         }
         let stock = if for_sale == 0 { texts.none_left().into() } else { texts.only_left(for_sale) };
         let on_packed = packed.as_ref().and_then(|orders| self.advice_on_packed(item, orders, texts.no_free_copy()));
@@ -242,7 +242,7 @@ impl Visit<'_> {
             _ if !has_copy_in_hand => None,
             _ if on_packed.is_some() => on_packed,
             Some(standing) if standing.ordered > 0 => Some(self.advice_on_orders(item).await),
-            Some(_) if packed.is_some() && self.shop.buying.counter.knows_all_stock() => {
+            Some(_) if packed.is_some() && self.desk.shop.buying.counter.knows_all_stock() => {
                 let found = Button { value: format!("found {item} {}", fresh_key()), label: texts.add_found().into() };
                 let text = texts.found_hint().into();
                 Some(Advice { lead: texts.nobody_waits(), text, buttons: vec![found], links: Vec::new() })
@@ -254,11 +254,12 @@ impl Visit<'_> {
 
     /// Names the unpacked orders with this book.
     async fn advice_on_orders(&self, item: ItemId) -> Advice {
-        let (texts, settings) = (self.texts.desk_scan(), self.shop.settings.current());
+        let (texts, settings) = (self.desk.texts.desk_scan(), self.desk.shop.settings.current());
         let filter = OrderFilter { tab: Tab::State(Fulfilment::Placed), book: Some(item), ..OrderFilter::default() };
-        let page = self.shop.order_reader.list(&filter, Page::first(MAX_NAMED_ORDERS)).await.unwrap_or_default();
+        let page = self.desk.shop.order_reader.list(&filter, Page::first(MAX_NAMED_ORDERS)).await.unwrap_or_default();
         let describe = |ListedOrder { order, customer }: &ListedOrder| {
-            let (number, time) = (order.number.short(), self.texts.moment(order.created_ms, settings.zone()).shown);
+            let (number, time) =
+                (order.number.short(), self.desk.texts.moment(order.created_ms, settings.zone()).shown);
             match customer {
                 Some(customer) => texts.order_for(number, customer.name.as_str(), time),
                 None => texts.order_of(number, time),
@@ -273,7 +274,7 @@ impl Visit<'_> {
         // Without the script, leaving this page would lose the list.
         let link = |listed: &ListedOrder| ButtonLink {
             new_tab: true,
-            ..ButtonLink::to_order(self.texts, listed.order.number)
+            ..ButtonLink::to_order(self.desk.texts, listed.order.number)
         };
         Advice {
             lead: texts.may_be_ordered(),
@@ -284,7 +285,7 @@ impl Visit<'_> {
     }
 
     async fn count_row(&self, item: ItemId, line: &ScanLine, standing: ShelfStock, row: Row) -> Row {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         if is_outdated(line, standing) {
             let advice = Some(Advice { text: texts.outdated_hint().into(), ..Advice::default() });
             let (stock, removal) = (texts.outdated().into(), texts.count_again());
@@ -292,7 +293,8 @@ impl Visit<'_> {
         }
         let (counted, expected) = (u64::from(line.copies), standing.copies());
         let mut stock = self.expected_copies(standing);
-        let orders = if counted > expected { self.shop.buying.counter.orders_at_counter(item).await } else { None };
+        let orders =
+            if counted > expected { self.desk.shop.buying.counter.orders_at_counter(item).await } else { None };
         let on_packed = self.advice_on_packed(item, &orders.unwrap_or_default(), texts.packed_not_counted());
         if !self.view.is_review {
             return Row { stock, is_marked: on_packed.is_some(), advice: on_packed, ..row };
@@ -308,7 +310,7 @@ impl Visit<'_> {
 
     /// Describes the copies that should stand on the shelf.
     pub(super) fn expected_copies(&self, standing: ShelfStock) -> String {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         match standing.ordered {
             0 => texts.expected(standing.copies()),
             ordered => texts.expected_with_ordered(standing.copies(), ordered),

@@ -1,6 +1,6 @@
 //! Sells the books of a list, and undoes such a sale.
 
-use super::Visit;
+use super::ListEditor;
 use super::line::{Article, ScanLine};
 use super::page::{Button, ButtonLink, Report};
 use actix_web::http::StatusCode;
@@ -12,12 +12,12 @@ use shop::buying::counter::HandOverError;
 use shop::common::derived_key;
 use web::page::title_of;
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     /// Sells what the page showed as sellable, and all copies of a book that was `found`.
     pub(super) async fn hand_over(&mut self, found: Option<(ItemId, &IdempotencyKey)>) {
         let found = found.and_then(|(item, attempt)| Some((self.include_all_copies(item)?, attempt)));
         let Some(basket) = self.list.basket() else { return };
-        let (counter, key, by) = (&self.shop.buying.counter, &self.list.key, self.session.who());
+        let (counter, key, by) = (&self.desk.shop.buying.counter, &self.list.key, self.desk.who());
         let result = match found {
             Some(found) => counter.hand_over_found(key, basket, found, by).await,
             None => counter.hand_over(key, basket, by).await,
@@ -40,10 +40,10 @@ impl Visit<'_> {
     }
 
     async fn finish_sale(&mut self, order: &Order) {
-        let (texts, number) = (self.texts.desk_scan(), order.number.short());
+        let (texts, number) = (self.desk.texts.desk_scan(), order.number.short());
         let is_taken_back = order.fulfilment() == Fulfilment::Cancelled
             || order.lines.iter().any(|line| order.returned_units(line.item) > 0);
-        let link = Some(ButtonLink::to_order(self.texts, order.number));
+        let link = Some(ButtonLink::to_order(self.desk.texts, order.number));
         if is_taken_back {
             let report = Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), texts.was_taken_back(number));
             self.report = Report { link, ..report };
@@ -64,7 +64,7 @@ impl Visit<'_> {
     }
 
     async fn explain_refusal(&mut self, refusal: Refused) {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         match refusal {
             Refused::Short { lines } => {
                 self.list.is_sent = false;
@@ -73,7 +73,7 @@ impl Visit<'_> {
             }
             Refused::OtherBasket { order } => self.subtract_earlier_sale(order).await,
             Refused::HeldElsewhere { item, .. } | Refused::NeedsPatience { item, unsure: false } => {
-                let title = title_of(self.shop, self.texts, item).await;
+                let title = title_of(&self.desk.shop, self.desk.texts, item).await;
                 let reason = if refusal.is_stranded() { texts.stranded(title) } else { texts.held_elsewhere(title) };
                 self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_handed_over(), reason);
             }
@@ -84,37 +84,37 @@ impl Visit<'_> {
 
     /// Leaves on the list what the sale lacks that its key has already made. Staff have changed an old copy of the page.
     async fn subtract_earlier_sale(&mut self, order: OrderId) {
-        let Ok(order) = self.shop.buying.counter.complete_earlier(order, self.session.who()).await else {
+        let Ok(order) = self.desk.shop.buying.counter.complete_earlier(order, self.desk.who()).await else {
             return self.postpone_sale();
         };
         self.list.subtract(&order);
         self.list.key = derived_key(&self.list.key, "rest");
         self.list.is_sent = false;
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let report =
             Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), texts.sold_before(order.number.short()));
-        self.report = Report { link: Some(ButtonLink::to_order(self.texts, order.number)), ..report };
+        self.report = Report { link: Some(ButtonLink::to_order(self.desk.texts, order.number)), ..report };
     }
 
     /// Reports a failure after which this request has certainly sold nothing.
     fn postpone_sale(&mut self) {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_handed_over(), texts.try_again());
     }
 
     /// Keeps the list as it is, because another basket under its key would be refused if the sale was made.
     fn freeze_sale(&mut self) {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         self.list.is_sent = true;
         self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_confirmed(), texts.send_again_hint());
     }
 
     pub(super) async fn undo_sale(&mut self, number: OrderNumber) {
-        let result = match self.shop.order_reader.by_number(number).await {
-            Ok(order) => self.shop.buying.counter.undo_hand_over(order, self.session.who()).await,
+        let result = match self.desk.shop.order_reader.by_number(number).await {
+            Ok(order) => self.desk.shop.buying.counter.undo_hand_over(order, self.desk.who()).await,
             Err(error) => Err(Problem::from(error)),
         };
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let report = match result {
             Ok(order) => {
                 // The list of the next customer stays as it is.
@@ -134,7 +134,7 @@ impl Visit<'_> {
                 ..Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_undone(), texts.try_again())
             },
         };
-        self.report = Report { link: Some(ButtonLink::to_order(self.texts, number)), ..report };
+        self.report = Report { link: Some(ButtonLink::to_order(self.desk.texts, number)), ..report };
     }
 
     /// Sets the copies for sale of each line to what the page is about to show. A refusal is newer than what was read.

@@ -1,6 +1,6 @@
 //! Books a list as a delivery or as a count. Each title is booked by itself, and leaves the list when it is.
 
-use super::Visit;
+use super::ListEditor;
 use super::line::ScanLine;
 use super::list::ScanList;
 use super::page::{Button, ButtonLink, Report};
@@ -16,16 +16,17 @@ use wire::count::{BookCount, CountOutcome};
 /// Maximum titles that a message names.
 const MAX_NAMED_TITLES: usize = 10;
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     pub(super) async fn receive(&mut self) {
+        let shop = &self.desk.shop;
         let title = |line: &ScanLine| {
             Some((line.item()?, DeliveredTitle { for_shelf: line.for_shelf(), earmarks: line.earmarks.clone() }))
         };
         let lines: BTreeMap<_, _> = self.list.lines.iter().filter_map(title).collect();
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let items: Vec<ItemId> = lines.keys().copied().collect();
         // If no catalog can tell, none books a title either.
-        if self.shop.buying.counter.is_receipt_undone(&self.list.key, &items).await.unwrap_or(false) {
+        if shop.buying.counter.is_receipt_undone(&self.list.key, &items).await.unwrap_or(false) {
             return self.offer_undone_delivery();
         }
         let aside = self.set_unknown_aside().await;
@@ -35,7 +36,7 @@ impl Visit<'_> {
             Ok(copies) => Some(texts.listed_unrecognised(copies)),
             Err(_) => Some(texts.unrecognised_not_listed().into()),
         };
-        let results = self.shop.buying.counter.receive_with_earmarks(&self.list.key, &lines, self.session.who()).await;
+        let results = shop.buying.counter.receive_with_earmarks(&self.list.key, &lines, self.desk.who()).await;
         let (mut booked, mut rejected, mut waiting) = (BTreeSet::new(), Vec::new(), 0);
         let mut earmarks = Vec::new();
         for (item, result) in results {
@@ -55,11 +56,11 @@ impl Visit<'_> {
         // Unknown books may have been stored despite an error, so their list keeps its key too.
         self.keep_rest(&booked, waiting + u64::from(aside.is_err()));
 
-        let received = texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64));
+        let received = texts.copies_of(delivery.copies().0, self.desk.texts.titles(delivery.lines.len() as u64));
         let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();
         sentences.extend(self.describe_earmarks(&earmarks));
-        if self.shop.stock.on_order.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
-            sentences.push(self.texts.desk_waiting().still_on_order().into());
+        if shop.stock.on_order.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
+            sentences.push(self.desk.texts.desk_waiting().still_on_order().into());
         }
         if !rejected.is_empty() {
             sentences.push(texts.received_before(self.name_titles(&rejected).await));
@@ -81,7 +82,7 @@ impl Visit<'_> {
 
     /// Turns the list of a delivery that was undone into the one that Undo has shown, and says that nothing was booked.
     fn offer_undone_delivery(&mut self) {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         self.list.key = derived_key(&self.list.key, "again");
         self.list.is_sent = false;
         let for_shelf = self.list.lines.iter().filter(|line| line.for_shelf() > 0);
@@ -92,18 +93,18 @@ impl Visit<'_> {
 
     /// Takes a delivery back, and puts its books on the list again so that staff can correct it.
     pub(super) async fn undo_receipt(&mut self, mut delivery: ScanList) {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         let has_earmarks = delivery.lines.iter().any(|line| !line.earmarks.is_empty());
         delivery.lines.retain(|line| line.for_shelf() > 0);
         let lines = delivery.lines.iter().filter_map(|line| Some((line.item()?, line.for_shelf()))).collect();
-        let results = self.shop.buying.counter.undo_receipt(&delivery.key, &lines, self.session.who()).await;
+        let results = self.desk.shop.buying.counter.undo_receipt(&delivery.key, &lines, self.desk.who()).await;
         let failed: Vec<ItemId> = results.iter().filter(|(_, result)| result.is_err()).map(|(item, _)| *item).collect();
         if self.list.lines.is_empty() {
             self.list.key = derived_key(&delivery.key, "again");
         }
         self.report = Report::success(texts.undone(), texts.receipt_undone());
         if has_earmarks {
-            self.report.text = format!("{} {}", self.report.text, self.texts.desk_waiting().undo_spares());
+            self.report.text = format!("{} {}", self.report.text, self.desk.texts.desk_waiting().undo_spares());
         }
         let has_failed = |line: &ScanLine| line.item().is_some_and(|item| failed.contains(&item));
         let mut kept = BTreeMap::new();
@@ -111,7 +112,7 @@ impl Visit<'_> {
             self.change(|list| list.add(ScanLine::new(line.article.clone(), line.for_shelf(), line.stock)));
             kept.extend(line.item().map(|item| (item, line.earmarked())));
         }
-        if let Err(error) = self.shop.stock.on_order.record_receipt(&delivery.key, &kept).await {
+        if let Err(error) = self.desk.shop.stock.on_order.record_receipt(&delivery.key, &kept).await {
             tracing::warn!(%error, "the copies from an undone delivery could not be put back on order");
         }
         delivery.lines.retain(has_failed);
@@ -130,7 +131,7 @@ impl Visit<'_> {
         if counts.is_empty() {
             return;
         }
-        let mut outcomes = self.shop.stock.inventory.count_shelves(&self.list.key, &counts, self.session.who()).await;
+        let mut outcomes = self.desk.shop.stock.inventory.count_shelves(&self.list.key, &counts, self.desk.who()).await;
         let (mut booked, mut short, mut corrected, mut waiting) = (BTreeSet::new(), Vec::new(), 0, 0);
         for (item, count) in counts {
             match outcomes.remove(&item) {
@@ -147,8 +148,8 @@ impl Visit<'_> {
         }
         self.keep_rest(&booked, waiting);
 
-        let texts = self.texts.desk_scan();
-        let mut sentences = vec![texts.corrected(corrected, self.texts.titles(booked.len() as u64))];
+        let texts = self.desk.texts.desk_scan();
+        let mut sentences = vec![texts.corrected(corrected, self.desk.texts.titles(booked.len() as u64))];
         if !short.is_empty() {
             sentences.push(texts.orders_lack_copies(self.name_titles(&short).await));
         }
@@ -174,7 +175,7 @@ impl Visit<'_> {
     }
 
     fn summary(&self, lead: &'static str, mut sentences: Vec<String>, waiting: u64) -> Report {
-        let texts = self.texts.desk_scan();
+        let texts = self.desk.texts.desk_scan();
         if waiting > 0 {
             sentences.push(texts.titles_wait(waiting));
             return Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.partly_booked(), sentences.join(" "));
@@ -185,11 +186,11 @@ impl Visit<'_> {
     }
 
     async fn name_titles(&self, items: &[ItemId]) -> String {
-        let titles = items.iter().take(MAX_NAMED_TITLES).map(|item| title_of(self.shop, self.texts, *item));
+        let titles = items.iter().take(MAX_NAMED_TITLES).map(|item| title_of(&self.desk.shop, self.desk.texts, *item));
         let titles = join_all(titles).await.join("; ");
         match items.len().saturating_sub(MAX_NAMED_TITLES) {
             0 => titles,
-            more => self.texts.desk_scan().and_more(titles, more),
+            more => self.desk.texts.desk_scan().and_more(titles, more),
         }
     }
 }

@@ -2,24 +2,18 @@
 
 use super::line::{Article, ScanLine};
 use super::list::Mode;
-use super::{Visit, encode};
-use crate::access::{Seller, SellerForm, role};
-use crate::page::{DeskFrame, Notice, Section, frame};
+use super::{ListEditor, encode};
+use crate::access::{Desk, Seller, SellerForm};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::code::Code;
 use domain::{ItemId, ItemState, Problem};
 use futures::{StreamExt, TryStreamExt, stream};
 use serde::Deserialize;
 use shop::Shop;
-use shop::people::accounts::staff::Role;
-use shop::people::staff_sessions::OperatorSession;
 use shop::stock::unrecognised::WaitingCopies;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 pub(crate) const PATH: &str = "/desk/scan/set-aside";
 const CONCURRENT_LOOKUPS: usize = 8;
@@ -27,8 +21,7 @@ const CONCURRENT_LOOKUPS: usize = 8;
 #[derive(Template)]
 #[template(path = "pages/desk/unrecognised.html")]
 struct UnrecognisedPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     notice: Option<Notice>,
     rows: Vec<Row>,
 }
@@ -46,13 +39,13 @@ pub(crate) struct EntryForm {
     book: Option<String>,
 }
 
-impl Visit<'_> {
+impl ListEditor<'_> {
     /// The code of a line that a booking sets aside. Administrators enter their books at once.
     pub(super) fn unrecognised_code<'a>(&self, line: &'a ScanLine) -> Option<&'a str> {
         let Article::Unknown(code) = &line.article else { return None };
-        let is_seller = role(self.shop, &self.session) != Some(Role::Administrator);
+        let is_seller = !self.desk.is_administrator();
         let is_misread = Code::read(code).is_misread_isbn() || Code::read(code).has_other_layout();
-        (self.list.mode == Mode::Receive && is_seller && !is_misread && self.shop.stock.unrecognised.is_possible())
+        (self.list.mode == Mode::Receive && is_seller && !is_misread && self.desk.shop.stock.unrecognised.is_possible())
             .then_some(code)
     }
 
@@ -65,12 +58,12 @@ impl Visit<'_> {
                 delivery: self.list.key.clone(),
                 copies: line.copies,
                 last_booked,
-                by: self.session.who().clone(),
+                by: self.desk.who().clone(),
             })
         };
         let entries: Vec<_> = self.list.lines.iter().filter_map(entry).collect();
         if !entries.is_empty() {
-            self.shop.stock.unrecognised.add(&entries).await?;
+            self.desk.shop.stock.unrecognised.add(&entries).await?;
             self.list.lines =
                 self.list.lines.iter().filter(|line| self.unrecognised_code(line).is_none()).cloned().collect();
         }
@@ -88,62 +81,50 @@ async fn books_of(shop: &Shop, code: &str) -> Result<Vec<ItemState>, Problem> {
         .collect())
 }
 
-async fn page(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    notice: Option<Notice>,
-) -> Result<HttpResponse, PageRefusal> {
+async fn page(desk: &Desk, notice: Option<Notice>) -> PageResult {
     let row = async |entry: WaitingCopies| {
         let enter_href = format!("/desk/books/new?code={}&next={}", encode(&entry.code), encode(PATH));
-        Ok::<_, Problem>(Row { books: books_of(shop, &entry.code).await?, entry, enter_href })
+        Ok::<_, Problem>(Row { books: books_of(&desk.shop, &entry.code).await?, entry, enter_href })
     };
-    let rows =
-        stream::iter(shop.stock.unrecognised.list().await?).map(row).buffered(CONCURRENT_LOOKUPS).try_collect().await?;
-    let frame = frame(request, visitor::texts(request).desk_scan().unrecognised_books());
-    Ok(private_page(
-        StatusCode::OK,
-        &UnrecognisedPage { frame, desk: DeskFrame::new(shop, session, Section::Scan), notice, rows },
-    ))
+    let rows = stream::iter(desk.shop.stock.unrecognised.list().await?)
+        .map(row)
+        .buffered(CONCURRENT_LOOKUPS)
+        .try_collect()
+        .await?;
+    let frame = desk.frame(Section::Scan, desk.texts.desk_scan().unrecognised_books());
+    Ok(private_page(StatusCode::OK, &UnrecognisedPage { frame, notice, rows }))
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    page(&shop, &request, &session, None).await
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    page(&desk, None).await
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<EntryForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let words = visitor::texts(&request).desk_scan();
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<EntryForm>) -> PageResult {
+    let shop = &desk.shop;
+    let words = desk.texts.desk_scan();
     let book = form.book.map(|id| id.parse::<ItemId>()).transpose().map_err(|_| Problem::invalid("book", ""))?;
     let Some(entry) = shop.stock.unrecognised.list().await?.into_iter().find(|entry| entry.id() == form.entry) else {
-        return page(&shop, &request, &session, Some(Notice::done(words.aside_gone()))).await;
+        return page(&desk, Some(Notice::done(words.aside_gone()))).await;
     };
     let mut text = words.aside_removed(entry.copies, &entry.code);
     if let Some(item) = book {
-        let Some(book) = books_of(&shop, &entry.code).await?.into_iter().find(|book| book.id == item) else {
-            return page(&shop, &request, &session, Some(Notice::refusal(words.aside_changed()))).await;
+        let Some(book) = books_of(shop, &entry.code).await?.into_iter().find(|book| book.id == item) else {
+            return page(&desk, Some(Notice::refusal(words.aside_changed()))).await;
         };
         for book in shop
             .buying
             .counter
-            .receive(&entry.key_for(&book), &[(item, entry.copies)].into(), session.who())
+            .receive(&entry.key_for(&book), &[(item, entry.copies)].into(), desk.who())
             .await
             .into_values()
         {
             text = format!(
                 "{} {}",
                 words.received(),
-                words.copies_of(entry.copies.into(), visitor::texts(&request).offer_title(&book?))
+                words.copies_of(entry.copies.into(), desk.texts.offer_title(&book?))
             );
         }
     }
     shop.stock.unrecognised.remove(&form.entry).await?;
-    page(&shop, &request, &session, Some(Notice::done(text))).await
+    page(&desk, Some(Notice::done(text))).await
 }

@@ -1,8 +1,8 @@
 //! The checklist of a new shop, from its settings and its books. Both are cached, because Today shows it.
 
+use crate::access::Desk;
 use settings::checklist::{Mark, SetupStep, StepState, TitleCounts};
-use shop::Shop;
-use text::{Texts, TitledText};
+use text::TitledText;
 
 /// The steps of the set-up.
 pub struct Checklist {
@@ -24,13 +24,13 @@ pub struct ChecklistItem {
 
 impl Checklist {
     /// Reads the state of every step. Also returns whether the books could be counted.
-    pub async fn read(shop: &Shop, texts: Texts) -> (Self, bool) {
-        let (topics, samples) = futures::join!(shop.books.browse.topics(), shop.stock.inventory.samples());
+    pub async fn read(desk: &Desk) -> (Self, bool) {
+        let (topics, samples) = futures::join!(desk.shop.books.browse.topics(), desk.shop.stock.inventory.samples());
         let all = topics.ok().map(|topics| topics.value.iter().map(|topic| topic.titles).sum());
         let titles = all.zip(samples.ok()).map(|(all, samples)| TitleCounts { all, samples });
-        let settings = shop.settings.current();
+        let settings = desk.shop.settings.current();
         let item = |step: SetupStep| {
-            let TitledText { title, help: hint } = step.wording(texts);
+            let TitledText { title, help: hint } = step.wording(desk.texts);
             ChecklistItem { step, state: step.state(&settings, titles), title, hint }
         };
         let is_hidden = settings.checklist_marks().has(Mark::Hidden);
@@ -55,11 +55,11 @@ impl Checklist {
 }
 
 /// Returns the checklist for Today; `None` if it is finished or hidden, or if its state is not known.
-pub async fn checklist(shop: &Shop, texts: Texts) -> Option<Checklist> {
-    let has_settings = shop.settings.contents().is_some();
-    if !has_settings || shop.settings.current().checklist_marks().has(Mark::Hidden) {
+pub async fn checklist(desk: &Desk) -> Option<Checklist> {
+    let has_settings = desk.shop.settings.contents().is_some();
+    if !has_settings || desk.shop.settings.current().checklist_marks().has(Mark::Hidden) {
         return None;
     }
-    let (checklist, has_counts) = Checklist::read(shop, texts).await;
+    let (checklist, has_counts) = Checklist::read(desk).await;
     (has_counts && !checklist.is_finished()).then_some(checklist)
 }

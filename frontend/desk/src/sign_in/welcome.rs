@@ -1,8 +1,8 @@
 //! `/desk/welcome`: the page behind the link of `bookend up`, which creates the first administrator.
 
 use super::{FormError, HOME, authenticate, enter, parse_name, parse_password};
-use crate::access::signed_in;
-use crate::page::frame;
+use crate::access::Desk;
+use crate::page::{PageResult, plain_frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -17,7 +17,6 @@ use shop::people::accounts::invitation::{Invitation, InvitationError};
 use shop::people::staff_sessions::OperatorSession;
 use text::{Texts, TitledText};
 use uuid::Uuid;
-use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
 
@@ -66,23 +65,19 @@ pub(crate) async fn show(
     shop: Data<Shop>,
     Query(WelcomeQuery { code }): Query<WelcomeQuery>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     match Invitation::open(&shop, &code).await {
         Ok(_) => {
             let form = WelcomeForm { code, ..WelcomeForm::default() };
             Ok(render(&request, StatusCode::OK, &form, FormError::default()))
         }
-        Err(InvitationError::Used) if signed_in(&shop, &request).is_some() => Ok(see_other(HOME)),
+        Err(InvitationError::Used) if Desk::from_cookie(&request).is_some() => Ok(see_other(HOME)),
         Err(error) => refuse(&request, error),
     }
 }
 
 /// Creates the administrator, and signs them in.
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    Form(form): Form<WelcomeForm>,
-) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn submit(shop: Data<Shop>, request: HttpRequest, Form(form): Form<WelcomeForm>) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
     let invitation = Invitation::open(&shop, &form.code).await;
     let (name, password) = match (form.credentials(&shop, visitor::texts(&request)), &invitation) {
@@ -107,16 +102,16 @@ pub(crate) async fn submit(
 }
 
 fn render(request: &HttpRequest, status: StatusCode, form: &WelcomeForm, error: FormError) -> HttpResponse {
-    let frame = frame(request, visitor::texts(request).desk_access().welcome());
+    let frame = plain_frame(request, visitor::texts(request).desk_access().welcome());
     private_page(status, &WelcomePage { frame, form, error })
 }
 
-fn refuse(request: &HttpRequest, error: InvitationError) -> Result<HttpResponse, PageRefusal> {
+fn refuse(request: &HttpRequest, error: InvitationError) -> PageResult {
     let texts = visitor::texts(request).desk_access();
     let (status, text) = match error {
         InvitationError::Invalid => (StatusCode::NOT_FOUND, texts.link_invalid()),
         InvitationError::Used => (StatusCode::GONE, texts.link_used()),
         InvitationError::Unavailable(problem) => return Err(problem.into()),
     };
-    Ok(private_page(status, &RefusedPage { frame: frame(request, text.title), text }))
+    Ok(private_page(status, &RefusedPage { frame: plain_frame(request, text.title), text }))
 }

@@ -1,20 +1,16 @@
 //! Takes the answers to questions about a till's sales, and undoes them.
 
-use super::{Report, Visit};
+use super::{Report, till_page};
 use crate::access::SellerForm;
 use crate::orders::work_lists;
-use crate::page::Notice;
+use crate::page::{Notice, PageResult};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
 use domain::till::TillLine;
 use serde::Deserialize;
-use shop::Shop;
 use shop::buying::till::{Answer, AnswerOutcome, Ticket};
 use shop::order_reader::listing::Tab;
 use text::{Link, Texts};
-use web::failure::PageRefusal;
 use web::page::status_of;
 
 /// Maximum size of the form, in bytes. Undoing takes the lines of a whole page.
@@ -69,29 +65,24 @@ fn parse_lines(json: &str) -> Option<Vec<(Ticket, TillLine)>> {
     lines.into_iter().map(parse).collect()
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, form): SellerForm<AnswerForm>,
-) -> Result<HttpResponse, PageRefusal> {
-    let visit = Visit::new(&shop, &request, &session);
-    let (till, texts) = (&shop.buying.till, visit.texts);
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<AnswerForm>) -> PageResult {
+    let (till, texts) = (&desk.shop.buying.till, desk.texts);
     let invalid = || Problem::invalid("answer", texts.desk_books().unreadable_form());
     if !form.reopen.is_empty() {
         let lines = parse_lines(&form.reopen).ok_or_else(invalid)?;
         let (words, all) = (texts.desk_till(), lines.len());
-        let part = till.reopen(lines, session.who()).await?;
+        let part = till.reopen(lines, desk.who()).await?;
         let notice = match (all - part.done, part.kept) {
             (0, 0) => Notice::done(words.reopened()),
             (0, kept) => Notice::refusal(words.kept(kept as u64)),
             _ => Notice::refusal(words.interrupted()),
         };
-        return Ok(visit.till_page(StatusCode::OK, notice.into()).await?);
+        return Ok(till_page(&desk, StatusCode::OK, notice.into()).await?);
     }
     let answers: Vec<_> = form.answer.split(',').map(parse_answer).collect::<Option<_>>().ok_or_else(invalid)?;
-    let outcomes = till.answer(&answers, session.who()).await?;
+    let outcomes = till.answer(&answers, desk.who()).await?;
     let status = outcomes.iter().find_map(|outcome| outcome.as_ref().err()).map_or(StatusCode::OK, status_of);
-    Ok(visit.till_page(status, report(texts, outcomes)).await?)
+    Ok(till_page(&desk, status, report(texts, outcomes)).await?)
 }
 
 fn report(texts: Texts, outcomes: Vec<Result<AnswerOutcome, Problem>>) -> Report {

@@ -2,21 +2,20 @@
 
 use crate::access::Seller;
 use crate::csv;
+use crate::page::PageResult;
 use crate::reports::files::decimal;
 use crate::reports::stock::shelved_books;
+use actix_web::HttpResponse;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use document_text::labels::Label;
 use domain::csv::Dialect;
 use domain::{ItemState, Problem};
 use shop::Shop;
 use text::Texts;
-use web::failure::PageRefusal;
-use web::visitor;
 use wire::count::ShelfStock;
 
-pub(crate) async fn download(_: Seller, shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    Ok(file(shop, visitor::texts(&request), csv::dialect(&request)?).await?)
+pub(crate) async fn download(Seller(desk): Seller) -> PageResult {
+    Ok(file(desk.shop, desk.texts, csv::dialect(&desk.request)?).await?)
 }
 
 pub(crate) async fn file(shop: Data<Shop>, texts: Texts, dialect: Dialect) -> Result<HttpResponse, Problem> {

@@ -5,14 +5,12 @@
 
 use super::choices::{self, BEGIN, DATE_ORDER, Values};
 use super::preview::{self, Context, Preview};
-use super::{MAX_FILE_BYTES, Report, Visit, wording};
-use crate::access::{SellerForm, SellerUpload, check_token};
-use crate::page::{DeskFrame, Notice};
-use crate::upload::{MAX_UPLOAD_TIME, read_file, read_token};
-use actix_multipart::Multipart;
+use super::{MAX_FILE_BYTES, Report, till_page, wording};
+use crate::access::{Desk, SellerForm, SellerUpload};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, block};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::block;
 use askama::Template;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
 use book_files::sales_file::{SalesColumns, SalesTable, parse_moment};
@@ -20,14 +18,12 @@ use domain::Problem;
 use flate2::Compression;
 use flate2::read::{ZlibDecoder, ZlibEncoder};
 use serve::clock;
-use shop::Shop;
 use shop::buying::till::{FileChoices, SalesFile, Tally, Unclear};
 use std::io::Read as _;
 use text::Texts;
-use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::form_fields::Fields;
-use web::page::{Frame, private_page, status_of};
+use web::page::{private_page, status_of};
 
 pub(crate) const PATH: &str = "/desk/till/import";
 /// The field with the beginning that the preview has filled in by itself.
@@ -39,8 +35,7 @@ pub(crate) const FORM_BYTES: usize = MAX_PACKED_BYTES + 64 * 1024;
 #[derive(Template)]
 #[template(path = "pages/desk/till_import.html")]
 struct ImportPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     title: &'static str,
     notice: Option<Notice>,
     hidden: Vec<(&'static str, String)>,
@@ -73,12 +68,12 @@ impl ImportStage {
 }
 
 /// A file on its way through the pages.
-struct Upload {
+struct SalesUpload {
     packed: String,
     table: SalesTable,
 }
 
-impl Upload {
+impl SalesUpload {
     fn from_file(texts: Texts, file: &[u8]) -> Result<Self, String> {
         let table = SalesTable::read(file).map_err(|error| wording::table_error(texts, &error))?;
         let mut compressed = Vec::new();
@@ -95,74 +90,58 @@ impl Upload {
     }
 }
 
-pub(crate) async fn upload(
-    SellerUpload(session): SellerUpload,
-    shop: Data<Shop>,
-    request: HttpRequest,
-    mut form: Multipart,
-) -> Result<HttpResponse, PageRefusal> {
-    check_token(&shop, &session, &read_token(&mut form).await)?;
-    serve::arrives_within(&request, MAX_UPLOAD_TIME);
-    let visit = Visit::new(&shop, &request, &session);
-    let texts = visit.texts;
-    let upload = match read_file(&mut form, texts, MAX_FILE_BYTES, texts.parcels().empty_file()).await {
+pub(crate) async fn upload(SellerUpload(desk, mut form): SellerUpload) -> PageResult {
+    let texts = desk.texts;
+    let upload = match form.read_file(MAX_FILE_BYTES, texts.parcels().empty_file()).await {
         Ok(file) => {
-            let upload =
-                block(move || Upload::from_file(texts, &file)).await.unwrap_or_else(|error| Err(error.to_string()));
+            let upload = block(move || SalesUpload::from_file(texts, &file))
+                .await
+                .unwrap_or_else(|error| Err(error.to_string()));
             upload.map_err(|message| (StatusCode::UNPROCESSABLE_ENTITY, message))
         }
         Err(refusal) => Err(refusal),
     };
     Ok(match upload {
-        Ok(upload) => Import { visit, upload, values: Values::new() }.respond().await?,
-        Err((status, message)) => visit.till_page(status, Notice::refusal(message).into()).await?,
+        Ok(upload) => Import { desk: &desk, upload, values: Values::new() }.respond().await?,
+        Err((status, message)) => till_page(&desk, status, Notice::refusal(message).into()).await?,
     })
 }
 
-pub(crate) async fn submit(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, mut values): SellerForm<Values>,
-) -> Result<HttpResponse, PageRefusal> {
-    let visit = Visit::new(&shop, &request, &session);
+pub(crate) async fn submit(SellerForm(desk, mut values): SellerForm<Values>) -> PageResult {
     if let Some(batch_ms) = values.get("undo").and_then(|text| text.parse().ok()) {
-        return Ok(undo(&visit, batch_ms, &values).await?);
+        return Ok(undo(&desk, batch_ms, &values).await?);
     }
     // A beginning that the page has only proposed is proposed anew, because it may have come from a wrong reading of the file.
     if values.get("what").is_none_or(|what| what != "import") && values.get(BEGIN) == values.get(PROPOSED) {
         values.remove(BEGIN);
     }
     let packed = values.remove("file").unwrap_or_default();
-    let Ok(Some(upload)) = block(move || Upload::from_field(packed)).await else {
-        let notice = Notice::refusal(visit.texts.desk_till().upload_again());
-        return Ok(visit.till_page(StatusCode::UNPROCESSABLE_ENTITY, notice.into()).await?);
+    let Ok(Some(upload)) = block(move || SalesUpload::from_field(packed)).await else {
+        let notice = Notice::refusal(desk.texts.desk_till().upload_again());
+        return Ok(till_page(&desk, StatusCode::UNPROCESSABLE_ENTITY, notice.into()).await?);
     };
-    Ok(Import { visit, upload, values }.respond().await?)
+    Ok(Import { desk: &desk, upload, values }.respond().await?)
 }
 
 fn number(values: &Values, name: &str) -> usize {
     values.get(name).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
-impl Visit<'_> {
-    fn step_page(&self, title: &'static str, hidden: Vec<(&'static str, String)>, step: ImportStage) -> ImportPage {
-        let (frame, desk) = self.frames(title);
-        ImportPage { frame, desk, title, notice: None, hidden, step }
-    }
+fn step_page(desk: &Desk, title: &'static str, hidden: Vec<(&'static str, String)>, step: ImportStage) -> ImportPage {
+    ImportPage { frame: desk.frame(Section::Scan, title), title, notice: None, hidden, step }
+}
 
-    /// Shows how far some work has got. After a failure, the same page offers to go on.
-    fn progress(&self, page: ImportPage, failure: Option<&Problem>) -> HttpResponse {
-        let words = self.texts.desk_till();
-        let notice = failure.map(|problem| {
-            Notice::refusal(if problem.status == 413 { words.too_large() } else { words.interrupted() })
-        });
-        private_page(failure.map_or(StatusCode::OK, status_of), &ImportPage { notice, ..page })
-    }
+/// Shows how far some work has got. After a failure, the same page offers to go on.
+fn progress(desk: &Desk, page: ImportPage, failure: Option<&Problem>) -> HttpResponse {
+    let words = desk.texts.desk_till();
+    let notice = failure
+        .map(|problem| Notice::refusal(if problem.status == 413 { words.too_large() } else { words.interrupted() }));
+    private_page(failure.map_or(StatusCode::OK, status_of), &ImportPage { notice, ..page })
 }
 
 struct Import<'a> {
-    visit: Visit<'a>,
-    upload: Upload,
+    desk: &'a Desk,
+    upload: SalesUpload,
     values: Values,
 }
 
@@ -183,7 +162,7 @@ impl Import<'_> {
     }
 
     async fn respond(&self) -> Result<HttpResponse, Problem> {
-        let Visit { shop, texts, .. } = self.visit;
+        let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let columns = choices::read_columns(&self.values);
         if self.value("what") == "columns" {
             return Ok(self.ask_for_columns(columns, false));
@@ -199,7 +178,8 @@ impl Import<'_> {
                     "",
                     Fields::new(texts, vec![choices::date_order_field(texts, &date, None)], &[]),
                 );
-                let page = self.visit.step_page(
+                let page = step_page(
+                    self.desk,
                     texts.desk_till().date_title(),
                     self.hidden_in_question(columns.as_ref()),
                     step,
@@ -212,24 +192,25 @@ impl Import<'_> {
     }
 
     fn ask_for_columns(&self, chosen: Option<SalesColumns>, is_incomplete: bool) -> HttpResponse {
-        let (Visit { shop, texts, .. }, table) = (&self.visit, &self.upload.table);
+        let (shop, texts) = (&self.desk.shop, self.desk.texts);
+        let table = &self.upload.table;
         let (words, settings) = (texts.desk_till(), shop.settings.current());
         let is_tax_added = settings.pricing.taxes(None, settings.today(), &shop.currency).is_added;
         let columns = chosen.unwrap_or_else(|| table.likely_columns());
         let is_like_stock = columns.receipt.is_empty() && columns.date.is_empty() && columns.chosen().count() > 1;
-        let fields = choices::column_fields(*texts, table, &columns, is_tax_added);
-        let step = ImportStage::Question(words.columns_hint(), Fields::new(*texts, fields, &[]));
+        let fields = choices::column_fields(texts, table, &columns, is_tax_added);
+        let step = ImportStage::Question(words.columns_hint(), Fields::new(texts, fields, &[]));
         let notice = is_incomplete
             .then_some(words.columns_missing())
             .or(is_like_stock.then_some(words.like_stock()))
             .map(Notice::refusal);
         let page =
-            ImportPage { notice, ..self.visit.step_page(words.columns_title(), self.hidden_in_question(None), step) };
+            ImportPage { notice, ..step_page(self.desk, words.columns_title(), self.hidden_in_question(None), step) };
         private_page(if is_incomplete { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }, &page)
     }
 
     async fn preview(&self, mut file: SalesFile, has_wrong_begin: bool) -> Result<HttpResponse, Problem> {
-        let Visit { shop, texts, .. } = self.visit;
+        let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let (words, settings, now_ms) = (texts.desk_till(), shop.settings.current(), clock::now_ms());
         let newest_imported_ms = shop.buying.till.state().await?.last_import.and_then(|last| last.newest_line_ms);
         let is_first = file.begin_ms.is_none();
@@ -251,40 +232,40 @@ impl Import<'_> {
         let step =
             ImportStage::Preview { preview, options: Fields::new(texts, fields, errors.as_slice()), are_options_open };
         let status = if has_wrong_begin { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-        Ok(private_page(status, &self.visit.step_page(words.preview(), hidden, step)))
+        Ok(private_page(status, &step_page(self.desk, words.preview(), hidden, step)))
     }
 
     async fn import(&self, file: &SalesFile) -> Result<HttpResponse, Problem> {
-        let Visit { shop, texts, session, .. } = self.visit;
+        let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let words = texts.desk_till();
         let start = number(&self.values, "start");
         let tally: Tally = serde_json::from_str(self.value("tally")).unwrap_or_default();
-        let result = Box::pin(shop.buying.till.import(file, start, session.who())).await;
+        let result = Box::pin(shop.buying.till.import(file, start, self.desk.who())).await;
         let tally = result.as_ref().map_or(tally, |part| tally.with(&part.outcomes));
         if let Some(next) = result.as_ref().map_or(Some(start), |part| part.next) {
             let mut hidden = self.hidden(Some(&file.columns));
             hidden.extend([BEGIN, DATE_ORDER, "what"].map(|name| (name, self.value(name).to_owned())));
             hidden.extend([("start", next.to_string()), ("tally", serde_json::json!(tally).to_string())]);
             let page =
-                self.visit.step_page(words.importing(), hidden, ImportStage::progress(texts, next, file.lines.len()));
-            return Ok(self.visit.progress(page, result.as_ref().err()));
+                step_page(self.desk, words.importing(), hidden, ImportStage::progress(texts, next, file.lines.len()));
+            return Ok(progress(self.desk, page, result.as_ref().err()));
         }
-        tracing::info!(operator = session.name(), who = %session.who(), sales = tally.sales, "a till's sales were imported");
+        tracing::info!(operator = self.desk.session.name(), who = %self.desk.who(), sales = tally.sales, "a till's sales were imported");
         let report = Report {
             figures: preview::figures(texts, tally),
             warnings: preview::left_out(texts, shop.settings.current().zone(), file, tally),
             ..Notice::done(words.imported()).into()
         };
-        self.visit.till_page(StatusCode::OK, report).await
+        till_page(self.desk, StatusCode::OK, report).await
     }
 }
 
-async fn undo(visit: &Visit<'_>, batch_ms: u64, values: &Values) -> Result<HttpResponse, Problem> {
-    let words = visit.texts.desk_till();
+async fn undo(desk: &Desk, batch_ms: u64, values: &Values) -> Result<HttpResponse, Problem> {
+    let words = desk.texts.desk_till();
     let [mut done, mut kept, mut all] = ["start", "kept", "all"].map(|name| number(values, name));
-    let result = Box::pin(visit.shop.buying.till.undo_import(batch_ms, done, visit.session.who())).await;
+    let result = Box::pin(desk.shop.buying.till.undo_import(batch_ms, done, desk.who())).await;
     match result {
-        Ok(None) => return visit.till_page(StatusCode::CONFLICT, Notice::refusal(words.not_the_last()).into()).await,
+        Ok(None) => return till_page(desk, StatusCode::CONFLICT, Notice::refusal(words.not_the_last()).into()).await,
         Ok(Some((part, lines))) => {
             (done, kept, all) = (done.saturating_add(part.done), kept.saturating_add(part.kept), lines);
         }
@@ -292,12 +273,11 @@ async fn undo(visit: &Visit<'_>, batch_ms: u64, values: &Values) -> Result<HttpR
     }
     if result.is_ok() && done >= all {
         let warnings = Vec::from_iter((kept > 0).then(|| words.kept(kept as u64)));
-        return visit
-            .till_page(StatusCode::OK, Report { warnings, ..Notice::done(words.import_undone()).into() })
+        return till_page(desk, StatusCode::OK, Report { warnings, ..Notice::done(words.import_undone()).into() })
             .await;
     }
     let counts = [("start", done), ("kept", kept), ("all", all)].map(|(name, lines)| (name, lines.to_string()));
     let hidden = std::iter::once(("undo", batch_ms.to_string())).chain(counts).collect();
-    let page = visit.step_page(words.undoing(), hidden, ImportStage::progress(visit.texts, done, all));
-    Ok(visit.progress(page, result.as_ref().err()))
+    let page = step_page(desk, words.undoing(), hidden, ImportStage::progress(desk.texts, done, all));
+    Ok(progress(desk, page, result.as_ref().err()))
 }

@@ -2,9 +2,9 @@
 
 use super::answers::form_value;
 use super::wording::{self, Customers, MAX_ORDERS};
+use crate::access::Desk;
 use domain::{ItemState, OrderNumber};
 use order_rules::till::{Doubt, Twin, TwinKind};
-use shop::Shop;
 use shop::buying::till::{Answer, OpenQuestion};
 use text::{Link, Texts};
 
@@ -33,14 +33,8 @@ pub(super) struct Button {
     label_for_all: Option<&'static str>,
 }
 
-pub(super) fn groups(
-    shop: &Shop,
-    texts: Texts,
-    questions: &[OpenQuestion],
-    customers: &Customers,
-    is_administrator: bool,
-) -> Vec<Group> {
-    let words = texts.desk_till();
+pub(super) fn groups(desk: &Desk, questions: &[OpenQuestion], customers: &Customers) -> Vec<Group> {
+    let words = desk.texts.desk_till();
     // Returns come before missing copies, because one may explain the other.
     let headings = [
         words.twins(),
@@ -52,8 +46,8 @@ pub(super) fn groups(
         words.ready(),
     ];
     let group = |heading| {
-        let own = questions.iter().filter(|question| wording::heading(texts, question.doubt.as_ref()) == heading);
-        let rows: Vec<Row> = own.map(|question| Row::new(shop, texts, question, customers, is_administrator)).collect();
+        let own = questions.iter().filter(|question| wording::heading(desk.texts, question.doubt.as_ref()) == heading);
+        let rows: Vec<Row> = own.map(|question| Row::new(desk, question, customers)).collect();
         Group { heading, for_all: for_all(&rows), rows }
     };
     headings.map(group).into_iter().filter(|group| !group.rows.is_empty()).collect()
@@ -71,15 +65,16 @@ fn for_all(rows: &[Row]) -> Vec<Button> {
 }
 
 impl Row {
-    fn new(shop: &Shop, texts: Texts, question: &OpenQuestion, customers: &Customers, is_administrator: bool) -> Self {
+    fn new(desk: &Desk, question: &OpenQuestion, customers: &Customers) -> Self {
+        let texts = desk.texts;
         let OpenQuestion { line, doubt, books, is_begun } = question;
-        let (words, settings) = (texts.desk_till(), shop.settings.current());
+        let (words, settings) = (texts.desk_till(), desk.shop.settings.current());
         let orders = doubt.as_ref().map(Doubt::orders).unwrap_or_default();
         let to_order =
             |order: &OrderNumber| Link::new(format!("/desk/orders/{order}"), words.open_order(order.short()));
-        let isbn = line.isbn().filter(|_| is_administrator && *doubt == Some(Doubt::UnknownIsbn));
+        let isbn = line.isbn().filter(|_| desk.is_administrator() && *doubt == Some(Doubt::UnknownIsbn));
         let add_book = isbn.map(|isbn| {
-            let price = texts.typed_amount(line.price.cents().into(), &shop.currency);
+            let price = texts.typed_amount(line.price.cents().into(), &desk.shop.currency);
             let fields = [("isbn", isbn.to_string()), ("title", line.name.clone()), ("price", price)];
             let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
             Link::new(format!("/desk/books/new?{query}"), words.add_book())
@@ -93,12 +88,12 @@ impl Row {
                 },
             ),
             href: books.first().map(|book| format!("/desk/books/{}", book.id)),
-            details: wording::details(texts, settings.zone(), &shop.currency, line),
+            details: wording::details(texts, settings.zone(), &desk.shop.currency, line),
             text: doubt.as_ref().map_or_else(
                 || if *is_begun { words.begun_text() } else { words.ready_text() }.into(),
                 |doubt| wording::explain(texts, settings.zone(), line, doubt, customers),
             ),
-            buttons: buttons(texts, &shop.currency, question),
+            buttons: buttons(texts, &desk.shop.currency, question),
             links: orders.iter().take(MAX_ORDERS).map(to_order).chain(add_book).collect(),
         }
     }

@@ -1,17 +1,15 @@
 //! An order as a file or a mail for the supplier, and the waiting lines as a file. Suppliers get no names of customers.
 
-use crate::access::Seller;
+use crate::access::{Desk, Seller};
 use crate::csv;
+use crate::page::PageResult;
 use crate::scan::encode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::HttpResponse;
 use domain::csv::{Dialect, isbn_cell};
 use domain::{ItemId, Problem};
 use shop::Shop;
 use shop::stock::purchasing::{WaitingLine, lines_by_book};
 use std::collections::BTreeMap;
-use text::Texts;
-use web::failure::PageRefusal;
 
 /// Mail programs cut longer addresses.
 const MAX_LINK_LENGTH: usize = 2_000;
@@ -41,14 +39,13 @@ pub(super) async fn order_file(shop: &Shop, titles: &BTreeMap<ItemId, u32>) -> R
 }
 
 pub(super) async fn order_mail(
-    shop: &Shop,
-    texts: Texts,
+    desk: &Desk,
     supplier: &str,
     titles: &BTreeMap<ItemId, u32>,
 ) -> Result<OrderMail, Problem> {
-    let settings = shop.settings.current();
-    let words = texts.desk_supply();
-    let books = shop.books.browse.known_books(titles.keys().copied().collect()).await?;
+    let settings = desk.shop.settings.current();
+    let words = desk.texts.desk_supply();
+    let books = desk.shop.books.browse.known_books(titles.keys().copied().collect()).await?;
     let lines: Vec<_> = books
         .values()
         .map(|book| book.state())
@@ -66,14 +63,10 @@ pub(super) async fn order_mail(
     Ok(OrderMail { text, href: if whole.len() <= MAX_LINK_LENGTH { whole } else { short } })
 }
 
-pub(crate) async fn waiting_lines(
-    _: Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let dialect = csv::dialect(&request)?;
-    let settings = shop.settings.current();
-    let queue = shop.order_reader.queue(None).await?;
+pub(crate) async fn waiting_lines(Seller(desk): Seller) -> PageResult {
+    let dialect = csv::dialect(&desk.request)?;
+    let settings = desk.shop.settings.current();
+    let queue = desk.shop.order_reader.queue(None).await?;
     let mut rows =
         dialect.row(["order", "ordered", "customer", "item", "isbn", "title", "missing", "put_aside", "overdue_after"]);
     for (item, lines) in lines_by_book(&queue, settings.zone()) {

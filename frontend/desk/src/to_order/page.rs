@@ -5,20 +5,16 @@ use super::files::OrderMail;
 use super::form::SupplyForm;
 use super::rows::{BookCell, RowSource, SupplierCard, WaitingOrders, sum};
 use super::title::Remedy;
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::access::Desk;
+use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::calendar::add_days;
 use domain::{ItemId, Problem};
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use shop::stock::order_book::SupplierLine;
 use shop::stock::purchasing::{OverdueTitle, lines_by_book};
 use uuid::Uuid;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 /// Maximum delayed titles above the books to buy.
 const MAX_ALARMS: usize = 3;
@@ -36,8 +32,7 @@ pub(super) struct View {
 #[derive(Template)]
 #[template(path = "pages/desk/to_order.html")]
 struct SupplyPage<'a> {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     date: String,
     tab: SupplyTab,
     tabs: [(SupplyTab, usize); 3],
@@ -67,14 +62,10 @@ struct OnOrderRow<'a> {
     price_change: Option<String>,
 }
 
-pub(super) async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    session: &OperatorSession,
-    view: View,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn render(desk: &Desk, view: View) -> PageResult {
+    let shop = &desk.shop;
+    let texts = desk.texts;
     let View { tab, marked, form, mail, refusal } = view;
-    let texts = visitor::texts(request);
     let settings = shop.settings.current();
     let today = settings.today();
     let ordered = shop.stock.on_order.order_book().await?;
@@ -82,7 +73,7 @@ pub(super) async fn render(
         futures::try_join!(Box::pin(shop.stock.purchasing.proposals(&ordered)), shop.order_reader.queue(None))?;
     let waiting = lines_by_book(&queue, settings.zone());
     let late = shop.stock.purchasing.overdue(&waiting).await;
-    let source = RowSource { shop, texts, ordered: &ordered, waiting: &waiting, form: &form };
+    let source = RowSource { desk, ordered: &ordered, waiting: &waiting, form: &form };
     let (alarms, cards, on_order) = match tab {
         SupplyTab::ToOrder if settings.suppliers().is_empty() => {
             (MAX_ALARMS, vec![source.card(None, &proposals)], Vec::new())
@@ -112,8 +103,7 @@ pub(super) async fn render(
     });
     let (status, reason) = refusal.unzip();
     let page = SupplyPage {
-        frame: frame(request, texts.desk_supply().to_order()),
-        desk: DeskFrame::new(shop, session, Section::ToOrder),
+        frame: desk.frame(Section::ToOrder, texts.desk_supply().to_order()),
         date: format!("{}, {}", texts.weekday(today), texts.day(today)),
         tab,
         tabs: [
@@ -135,14 +125,14 @@ pub(super) async fn render(
 async fn on_order_rows<'a>(source: &RowSource<'a>) -> Result<Vec<OnOrderRow<'a>>, Problem> {
     let mut lines: Vec<_> = source.ordered.open_lines().collect();
     lines.sort_by_key(|(.., line)| (line.day, &line.supplier));
-    let books = source.shop.books.browse.known_books(lines.iter().map(|(item, ..)| *item).collect()).await?;
+    let books = source.desk.shop.books.browse.known_books(lines.iter().map(|(item, ..)| *item).collect()).await?;
     let rows = lines.into_iter().filter_map(|(item, key, line)| {
         Some(OnOrderRow {
-            book: BookCell::new(source.texts, books.get(&item)?),
+            book: BookCell::new(source.desk.texts, books.get(&item)?),
             orders: source.orders(item),
             key,
             line,
-            day: source.texts.day(line.day),
+            day: source.desk.texts.day(line.day),
             price_change: source.price_change(books[&item].state()),
         })
     });

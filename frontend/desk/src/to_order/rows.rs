@@ -1,6 +1,7 @@
 //! The parts of the page "Purchasing". This module does no I/O.
 
 use super::form::SupplyForm;
+use crate::access::Desk;
 use crate::orders::badges::Badge;
 use askama::Template;
 use domain::discount::RegularPrice;
@@ -8,7 +9,6 @@ use domain::supplier::Supplier;
 use domain::supply::Supply;
 use domain::waiting::Expectation;
 use domain::{ItemId, ItemState, Money};
-use shop::Shop;
 use shop::books::browse::Book;
 use shop::stock::order_book::OrderBook;
 use shop::stock::purchasing::{Proposal, WaitingLine};
@@ -82,8 +82,7 @@ pub(super) struct SupplierCard<'a> {
 
 /// What the rows are made from.
 pub(super) struct RowSource<'a> {
-    pub(super) shop: &'a Shop,
-    pub(super) texts: Texts,
+    pub(super) desk: &'a Desk,
     pub(super) ordered: &'a OrderBook,
     pub(super) waiting: &'a BTreeMap<ItemId, Vec<WaitingLine<'a>>>,
     pub(super) form: &'a SupplyForm,
@@ -95,7 +94,7 @@ impl<'a> RowSource<'a> {
     }
 
     pub(super) fn orders(&self, item: ItemId) -> WaitingOrders<'a> {
-        WaitingOrders::new(self.texts, item, self.lines(item))
+        WaitingOrders::new(self.desk.texts, item, self.lines(item))
     }
 
     /// A shop without suppliers has one card for all titles.
@@ -107,11 +106,11 @@ impl<'a> RowSource<'a> {
         SupplierCard {
             supplier: name.into(),
             hint: supplier
-                .map_or_else(|| self.texts.desk_supply().set_suppliers().into(), |supplier| self.hint(supplier)),
+                .map_or_else(|| self.desk.texts.desk_supply().set_suppliers().into(), |supplier| self.hint(supplier)),
             key: if is_sent { self.form.key } else { Uuid::new_v4() },
             code: if is_sent { self.form.code.clone() } else { String::new() },
             sum: sum(
-                self.texts,
+                self.desk.texts,
                 &rows.iter().filter(|row| row.is_ticked).map(|row| row.copies.parse().unwrap_or(0)).collect::<Vec<_>>(),
             ),
             rows,
@@ -119,46 +118,47 @@ impl<'a> RowSource<'a> {
     }
 
     fn hint(&self, supplier: &Supplier) -> String {
-        let words = self.texts.desk_supply();
-        let now = self.shop.settings.current().now();
-        let day = self.texts.near_day(supplier.delivery_day(&now));
+        let texts = self.desk.texts;
+        let words = texts.desk_supply();
+        let now = self.desk.shop.settings.current().now();
+        let day = texts.near_day(supplier.delivery_day(&now));
         let delivery = if let Some(time) = supplier.cut_off.filter(|_| supplier.takes_orders(&now)) {
-            words.order_by(self.texts.time_of_day(time), day)
+            words.order_by(texts.time_of_day(time), day)
         } else {
             words.order_for(day)
         };
-        match self.shop.books.sourcing.list_day(supplier) {
-            Some(day) => format!("{delivery} · {}", words.list_of(self.texts.day(day))),
+        match self.desk.shop.books.sourcing.list_day(supplier) {
+            Some(day) => format!("{delivery} · {}", words.list_of(texts.day(day))),
             None => delivery,
         }
     }
 
     fn availability(&self, book: &ItemState) -> Badge {
-        let words = self.texts.desk_supply();
-        let settings = self.shop.settings.current();
-        match Supply::new(book, self.shop.books.sourcing.source(book, &settings), &settings.now()) {
+        let words = self.desk.texts.desk_supply();
+        let settings = self.desk.shop.settings.current();
+        match Supply::new(book, self.desk.shop.books.sourcing.source(book, &settings), &settings.now()) {
             Supply::Orderable(Expectation::By(_)) => Badge::new(words.available(), "badge state good full"),
             Supply::Unknown | Supply::Orderable(Expectation::Usually(..)) => Badge::new(words.not_known(), "badge"),
-            Supply::Orderable(expectation) => Badge::new(self.texts.wait_date(expectation), "badge state wait"),
+            Supply::Orderable(expectation) => Badge::new(self.desk.texts.wait_date(expectation), "badge state wait"),
             Supply::Unobtainable => Badge::new(words.unobtainable(), "badge state bad"),
         }
     }
 
     pub(super) fn price_change(&self, book: &ItemState) -> Option<String> {
-        let money = |price: Money| self.texts.money(price.cents().into(), &self.shop.currency);
+        let money = |price: Money| self.desk.texts.money(price.cents().into(), &self.desk.shop.currency);
         let sold =
             self.lines(book.id).iter().flat_map(|line| &line.listed.order.lines).filter(|line| line.item == book.id);
         let mut regular = sold.map(|line| line.regular.map_or(line.cost, RegularPrice::price));
         let former = regular.find(|price| *price != book.cost.value)?;
-        Some(self.texts.desk_supply().price_changed(money(former), money(book.cost.value)))
+        Some(self.desk.texts.desk_supply().price_changed(money(former), money(book.cost.value)))
     }
 
     fn row(&self, proposal: &Proposal) -> ProposalRow<'a> {
-        let words = self.texts.desk_supply();
+        let words = self.desk.texts.desk_supply();
         let book = proposal.book.state();
         let typed = self.form.copies.get(&book.id);
         ProposalRow {
-            book: BookCell::new(self.texts, &proposal.book),
+            book: BookCell::new(self.desk.texts, &proposal.book),
             orders: self.orders(book.id),
             reason: proposal.is_reorder.then(|| words.sold_out(proposal.copies)),
             is_added: self.ordered.wishes.get(&book.id).is_some_and(|wish| wish.copies > 0),

@@ -1,13 +1,12 @@
 //! `/desk/to-order/titles/{id}`: the orders that wait for one title, and what staff do when it is late.
 
-use crate::access::{Seller, SellerForm};
+use crate::access::{Desk, Seller, SellerForm};
 use crate::orders::order_numbers;
 use crate::orders::outcome::refusal;
-use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::page::{DeskFrame, Notice, PageResult, Section};
 use crate::scan::encode;
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Path;
 use askama::Template;
 use domain::calendar::{Date, add_days, parse_day};
 use domain::order::Order;
@@ -15,16 +14,11 @@ use domain::supplier::Supplier;
 use domain::waiting::{AwaitedLine, Expectation};
 use domain::{ItemId, OrderNumber, Problem, ProblemKind};
 use serde::Deserialize;
-use serve::input::parse_pairs;
 use session::Seen;
-use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
-use shop::people::staff_sessions::OperatorSession;
 use shop::stock::order_book::Wish;
 use std::collections::BTreeSet;
-use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, title_of};
-use web::visitor;
 
 /// A later day is a typing error.
 const MAX_DAYS_AHEAD: i32 = 5 * 366;
@@ -97,8 +91,7 @@ struct TitleQuery {
 #[derive(Template)]
 #[template(path = "pages/desk/to_order_title.html")]
 struct TitlePage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     item: ItemId,
     title: String,
     what: Remedy,
@@ -115,11 +108,9 @@ struct OrderChoice {
     is_ticked: bool,
 }
 
-/// A request about one title.
-struct TitleVisit<'a> {
-    shop: &'a Shop,
-    request: &'a HttpRequest,
-    session: OperatorSession,
+/// The form that changes the waiting orders or the supplier of one title.
+struct TitleEditor<'a> {
+    desk: &'a Desk,
     item: ItemId,
     what: Remedy,
     embargo: Option<Date>,
@@ -128,49 +119,36 @@ struct TitleVisit<'a> {
     fields: Option<Vec<(String, String)>>,
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    TitleVisit::new(&shop, &request, session, &id).await?.render(None).await
+pub(crate) async fn show(Seller(desk): Seller, id: Path<String>) -> PageResult {
+    TitleEditor::new(&desk, &id).await?.render(None).await
 }
 
 pub(crate) async fn submit(
-    shop: Data<Shop>,
+    SellerForm(desk, fields): SellerForm<Vec<(String, String)>>,
     id: Path<String>,
-    request: HttpRequest,
-    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
-    let visit = TitleVisit { fields: Some(fields), ..TitleVisit::new(&shop, &request, session, &id).await? };
-    if visit.what == Remedy::Supplier {
-        visit.change_supplier().await?;
-        let date_page = format!("{}/titles/{}?moved={}", super::PATH, visit.item, encode(visit.value("supplier")));
-        return Ok(see_other(if visit.queue().await?.is_empty() { super::PATH } else { &date_page }));
+) -> PageResult {
+    let editor = TitleEditor { fields: Some(fields), ..TitleEditor::new(&desk, &id).await? };
+    if editor.what == Remedy::Supplier {
+        editor.change_supplier().await?;
+        let date_page = format!("{}/titles/{}?moved={}", super::PATH, editor.item, encode(editor.value("supplier")));
+        return Ok(see_other(if editor.queue().await?.is_empty() { super::PATH } else { &date_page }));
     }
-    let notice = Box::pin(visit.change_orders()).await?;
-    visit.render(Some(notice)).await
+    let notice = Box::pin(editor.change_orders()).await?;
+    editor.render(Some(notice)).await
 }
 
-impl<'a> TitleVisit<'a> {
-    async fn new(
-        shop: &'a Shop,
-        request: &'a HttpRequest,
-        session: OperatorSession,
-        id: &str,
-    ) -> Result<Self, Problem> {
-        let TitleQuery { what, moved } = parse_pairs(request.query_string().as_bytes())?;
+impl<'a> TitleEditor<'a> {
+    async fn new(desk: &'a Desk, id: &str) -> Result<Self, Problem> {
+        let TitleQuery { what, moved } = desk.query()?;
         let item = id.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchItem, ""))?;
-        let embargo = shop.books.sourcing.embargo(shop.books.browse.book(item, &Seen::default()).await?.value.state());
+        let embargo =
+            desk.shop.books.sourcing.embargo(desk.shop.books.browse.book(item, &Seen::default()).await?.value.state());
         Ok(Self {
-            shop,
-            request,
-            session,
+            desk,
             item,
             what,
             embargo,
-            moved_to: shop.settings.current().supplier(&moved).cloned(),
+            moved_to: desk.shop.settings.current().supplier(&moved).cloned(),
             fields: None,
         })
     }
@@ -189,19 +167,19 @@ impl<'a> TitleVisit<'a> {
 
     /// The orders that lack copies, also withdrawn ones: those have to be cancelled before the rest can leave.
     async fn queue(&self) -> Result<Vec<ListedOrder>, Problem> {
-        let mut queue = self.shop.order_reader.queue(Some(self.item)).await?;
+        let mut queue = self.desk.shop.order_reader.queue(Some(self.item)).await?;
         queue.retain(|listed| listed.order.held_units(self.item) < listed.order.open_units(self.item));
         Ok(queue)
     }
 
     async fn change_supplier(&self) -> Result<(), Problem> {
-        let settings = self.shop.settings.current();
+        let shop = &self.desk.shop;
+        let settings = shop.settings.current();
         let supplier =
             settings.supplier(self.value("supplier")).ok_or_else(|| Problem::invalid("supplier", ""))?.name.clone();
         let missing: u64 =
             self.queue().await?.iter().map(|listed| u64::from(listed.order.missing_units(self.item))).sum();
-        self.shop
-            .stock
+        shop.stock
             .on_order
             .change(|book| {
                 let for_shelf = u32::try_from(book.on_order(self.item).saturating_sub(missing)).unwrap_or(0);
@@ -213,7 +191,7 @@ impl<'a> TitleVisit<'a> {
     }
 
     fn expectation(&self) -> Option<Expectation> {
-        let today = self.shop.settings.current().today();
+        let today = self.desk.shop.settings.current().today();
         match self.value("day") {
             "" => Some(Expectation::NoDate),
             text => parse_day(text).filter(|day| (today..=add_days(today, MAX_DAYS_AHEAD)).contains(day)).map(|day| {
@@ -227,9 +205,8 @@ impl<'a> TitleVisit<'a> {
     }
 
     async fn change_orders(&self) -> Result<Notice, Problem> {
-        let Self { shop, item, .. } = *self;
-        let texts = visitor::texts(self.request);
-        let words = texts.desk_supply();
+        let Self { desk, item, .. } = *self;
+        let words = desk.texts.desk_supply();
         let Some(expectation) = self.expectation() else { return Ok(Notice::refusal(words.invalid_day())) };
         let ticks = self.ticks();
         let (ticked, others): (Vec<_>, Vec<_>) =
@@ -237,30 +214,30 @@ impl<'a> TitleVisit<'a> {
         if ticked.is_empty() {
             return Ok(Notice::refusal(words.tick_order()));
         }
-        let by = self.session.who();
+        let by = desk.who();
         let mut changed = Vec::new();
         let mut failures = Vec::new();
         for order in &ticked {
             let result = match self.what {
                 Remedy::Supplier => unreachable!("another supplier changes no order"),
-                Remedy::Date => shop.orders.postpone(order, AwaitedLine { item, expectation }, by).await,
-                Remedy::Unobtainable => shop.orders.give_up(order, item, by).await,
-                Remedy::Cancel => shop.orders.cancel_missing(order, item, by).await,
+                Remedy::Date => desk.shop.orders.postpone(order, AwaitedLine { item, expectation }, by).await,
+                Remedy::Unobtainable => desk.shop.orders.give_up(order, item, by).await,
+                Remedy::Cancel => desk.shop.orders.cancel_missing(order, item, by).await,
             };
             match result {
                 Ok(_) => changed.push(order),
-                Err(problem) => failures.push(words.not_changed(order.number.short(), refusal(texts, &problem))),
+                Err(problem) => failures.push(words.not_changed(order.number.short(), refusal(desk.texts, &problem))),
             }
         }
         if self.what == Remedy::Unobtainable
             && others.is_empty()
             && failures.is_empty()
-            && shop.stock.purchasing.give_up(item, by).await.is_err()
+            && desk.shop.stock.purchasing.give_up(item, by).await.is_err()
         {
-            failures.push(texts.desk_waiting().still_on_order().into());
+            failures.push(desk.texts.desk_waiting().still_on_order().into());
         }
         if let (Remedy::Date, Expectation::By(day) | Expectation::Month(day)) = (self.what, expectation)
-            && let Err(error) = shop.stock.purchasing.postpone(item, day, by).await
+            && let Err(error) = desk.shop.stock.purchasing.postpone(item, day, by).await
         {
             tracing::warn!(%error, "the storefront still shows the old date for a delayed title");
         }
@@ -277,7 +254,7 @@ impl<'a> TitleVisit<'a> {
 
     /// Whether no mail tells the customer of the change now.
     fn needs_call(&self, order: &Order) -> bool {
-        let gets_mails = self.shop.settings.current().sender().is_some() && order.has_email_address();
+        let gets_mails = self.desk.shop.settings.current().sender().is_some() && order.has_email_address();
         match self.what {
             Remedy::Date => !gets_mails || order_rules::delays::is_announcement_held(order, serve::clock::now_ms()),
             Remedy::Unobtainable => !gets_mails,
@@ -285,9 +262,9 @@ impl<'a> TitleVisit<'a> {
         }
     }
 
-    async fn render(&self, notice: Option<Notice>) -> Result<HttpResponse, PageRefusal> {
-        let Self { shop, item, what, .. } = *self;
-        let texts = visitor::texts(self.request);
+    async fn render(&self, notice: Option<Notice>) -> PageResult {
+        let texts = self.desk.texts;
+        let Self { desk, item, what, .. } = *self;
         let ticks = self.ticks();
         let choice = |listed: &ListedOrder| {
             let order = &listed.order;
@@ -302,24 +279,23 @@ impl<'a> TitleVisit<'a> {
                 is_ticked: if self.fields.is_some() { ticks.contains(&order.number) } else { what != Remedy::Cancel },
             }
         };
-        let title = title_of(shop, texts, item).await;
+        let title = title_of(&desk.shop, texts, item).await;
         let status = if notice.as_ref().is_some_and(|notice| notice.refused) {
             StatusCode::UNPROCESSABLE_ENTITY
         } else {
             StatusCode::OK
         };
         let page = TitlePage {
-            frame: frame(self.request, &title),
-            desk: DeskFrame::new(shop, &self.session, Section::ToOrder),
+            frame: desk.frame(Section::ToOrder, &title),
             item,
             title,
             what,
             notice: notice.or_else(|| Some(Notice::done(texts.desk_supply().moved_to(&self.moved_to.as_ref()?.name)))),
             day: self.moved_to.as_ref().map_or_else(
                 || self.value("day").into(),
-                |supplier| supplier.delivery_day(&shop.settings.current().now()).to_string(),
+                |supplier| supplier.delivery_day(&desk.shop.settings.current().now()).to_string(),
             ),
-            suppliers: shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
+            suppliers: desk.shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
             orders: self.queue().await?.iter().map(choice).collect(),
         };
         Ok(private_page(status, &page))

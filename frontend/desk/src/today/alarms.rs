@@ -1,6 +1,7 @@
 //! What goes wrong until somebody acts, each with a link to the place where it is put right.
 
 use super::work::Work;
+use crate::access::Desk;
 use crate::backup_warnings;
 use crate::orders::{document_warnings, online, work_lists};
 use crate::setup;
@@ -9,14 +10,12 @@ use domain::calendar::{Date, add_days};
 use domain::money::currency_code;
 use domain::supplier::Supplier;
 use domain::supply::Availability;
-use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver};
 use settings::Setting;
 use settings::checklist::{SetupStep, StepState};
-use shop::Shop;
 use shop::order_reader::listing::Tab;
 use shop::orders::payment_provider::Status;
-use text::{Link, Texts};
+use text::Link;
 
 /// The yearly distance sales from which Today warns, in cents of a euro.
 const DISTANCE_WARNING_CENTS: u64 = 800_000;
@@ -51,16 +50,11 @@ impl Alarm {
 
 /// Returns the faults of the shop's one list, and then the warnings about mails, fonts, settings, payments, backups and
 /// the heartbeat.
-pub(super) async fn alarms(
-    shop: &Shop,
-    operations: &Operations,
-    texts: Texts,
-    work: Option<&Work>,
-    has_checklist: bool,
-) -> Vec<Alarm> {
+pub(super) async fn alarms(desk: &Desk, work: Option<&Work>, has_checklist: bool) -> Vec<Alarm> {
+    let texts = desk.texts;
     let words = texts.desk_today();
-    let settings = shop.settings.current();
-    let Overview { faults, sales } = operations.alarms.overview(texts);
+    let settings = desk.shop.settings.current();
+    let Overview { faults, sales } = desk.operations().alarms.overview(texts);
     let from_fault = |fault: Description| {
         let text = if fault.is_outage { format!("{} {sales}", fault.text) } else { fault.text };
         let text = [Some(text), fault.remark].into_iter().flatten().collect::<Vec<_>>().join(" ");
@@ -68,7 +62,7 @@ pub(super) async fn alarms(
         Alarm { text, link: Some(link) }
     };
     let mut alarms: Vec<Alarm> = faults.into_iter().map(from_fault).collect();
-    if let Ok(orders @ 1..) = shop.buying.checkout.count_unconfirmed_orders().await {
+    if let Ok(orders @ 1..) = desk.shop.buying.checkout.count_unconfirmed_orders().await {
         let text = words.unconfirmed_orders().format(orders as u64);
         alarms.push(Alarm::with_link(text, work_lists::href(Tab::Waiting), words.show_orders()));
     }
@@ -77,10 +71,10 @@ pub(super) async fn alarms(
         has_checklist && settings.sender().is_none() && work.is_some_and(|work| !work.has_waiting_mails);
     if !is_on_checklist {
         let mail_alarm = |text| Alarm::with_link(text, setting_href(Setting::Smtp), words.check_mail());
-        alarms.extend(shop.mailer.warnings(texts).into_iter().map(mail_alarm));
+        alarms.extend(desk.shop.mailer.warnings(texts).into_iter().map(mail_alarm));
     }
     if work.is_some_and(|work| work.lacks_fonts) {
-        alarms.extend(document_warnings::font_alarm(shop, texts).await.map(Alarm::new));
+        alarms.extend(document_warnings::font_alarm(desk).await.map(Alarm::new));
     }
     // Until the first order, a missing setting does no harm, and the checklist asks for it.
     let is_new_shop = has_checklist && work.is_some_and(|work| work.all_orders == 0);
@@ -88,23 +82,25 @@ pub(super) async fn alarms(
         let is_open = |step: SetupStep| step.state(&settings, None) == StepState::Open;
         is_new_shop && settings.text(setting).is_empty() && SetupStep::asking_for(setting).is_some_and(is_open)
     };
-    for warning in
-        setup::warnings(&settings, &shop.currency, texts).into_iter().filter(|warning| !is_asked_for(warning.setting))
+    for warning in setup::warnings(&settings, &desk.shop.currency, texts)
+        .into_iter()
+        .filter(|warning| !is_asked_for(warning.setting))
     {
         alarms.push(Alarm::with_link(warning.text, setting_href(warning.setting), words.check_setting()));
     }
-    alarms.extend(order_payment_alarm(shop, texts));
-    alarms.extend(settings.suppliers().iter().filter_map(|supplier| list_alarm(shop, texts, supplier)));
+    alarms.extend(order_payment_alarm(desk));
+    alarms.extend(settings.suppliers().iter().filter_map(|supplier| list_alarm(desk, supplier)));
     for supplier in settings.suppliers() {
-        alarms.extend(other_price_alarm(shop, texts, supplier).await);
+        alarms.extend(other_price_alarm(desk, supplier).await);
     }
-    alarms.extend(distance_sales_alarm(shop, texts).await);
+    alarms.extend(distance_sales_alarm(desk).await);
     if !settings.is_rehearsal() {
-        let mut warnings = backup_warnings::warnings(texts, settings.zone(), &operations.backups.known_overview());
-        if operations.offsite.report().is_some_and(|report| report.upkeep_failure().is_some()) {
+        let mut warnings =
+            backup_warnings::warnings(texts, settings.zone(), &desk.operations().backups.known_overview());
+        if desk.operations().offsite.report().is_some_and(|report| report.upkeep_failure().is_some()) {
             warnings.push(texts.desk_offsite().upkeep_failing().to_owned());
         }
-        if operations.offsite.needs_recovery_file() {
+        if desk.operations().offsite.needs_recovery_file() {
             warnings.push(texts.desk_offsite().needs_file().to_owned());
         }
         alarms.extend(
@@ -113,28 +109,30 @@ pub(super) async fn alarms(
                 .map(|text| Alarm::with_link(text, backup_warnings::PATH.into(), texts.alarms().check_backups())),
         );
     }
-    if let Receiver::Failing(reason) = operations.alarms.receivers(texts).heartbeat {
+    if let Receiver::Failing(reason) = desk.operations().alarms.receivers(texts).heartbeat {
         alarms.push(Alarm::with_link(texts.alarms().heartbeat_fails(reason), PAGE.into(), words.check_system()));
     }
     alarms
 }
 
 /// Warns of a supplier's list that a restore has lost, or that has expired.
-fn list_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option<Alarm> {
-    let is_recent = |day: &Date| shop.settings.current().today() < add_days(*day, LIST_WARNING_DAYS);
-    if shop.books.sourcing.lost_list_day(supplier).as_ref().is_some_and(is_recent) {
-        let words = texts.supplier_lists();
+fn list_alarm(desk: &Desk, supplier: &Supplier) -> Option<Alarm> {
+    let is_recent = |day: &Date| desk.shop.settings.current().today() < add_days(*day, LIST_WARNING_DAYS);
+    if desk.shop.books.sourcing.lost_list_day(supplier).as_ref().is_some_and(is_recent) {
+        let words = desk.texts.supplier_lists();
         return Some(Alarm::with_link(words.list_lost(&supplier.name), "/desk/imports".into(), words.import_list()));
     }
-    let day = shop.books.sourcing.list_day(supplier).filter(is_recent)?;
-    shop.books
+    let day = desk.shop.books.sourcing.list_day(supplier).filter(is_recent)?;
+    desk.shop
+        .books
         .sourcing
         .is_list_outdated(supplier)
-        .then(|| Alarm::new(texts.desk_supply().list_outdated(&supplier.name, texts.day(day))))
+        .then(|| Alarm::new(desk.texts.desk_supply().list_outdated(&supplier.name, desk.texts.day(day))))
 }
 
 /// Names a book that has an own number and another price than in a supplier's list, and counts the others.
-async fn other_price_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option<Alarm> {
+async fn other_price_alarm(desk: &Desk, supplier: &Supplier) -> Option<Alarm> {
+    let shop = &desk.shop;
     let prices = shop.books.sourcing.other_prices(supplier);
     let books = shop.books.browse.known_books(prices.keys().copied().take(MAX_COMPARED).collect()).await.ok()?;
     let settings = shop.settings.current();
@@ -145,9 +143,9 @@ async fn other_price_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Op
     };
     let open: Vec<&ItemState> = books.values().map(|book| book.state()).filter(is_open).collect();
     let book = open.first()?;
-    let words = texts.supplier_lists();
+    let words = desk.texts.supplier_lists();
     let [own, listed] =
-        [book.cost.value, prices[&book.id]].map(|price| texts.money(price.cents().into(), &shop.currency));
+        [book.cost.value, prices[&book.id]].map(|price| desk.texts.money(price.cents().into(), &shop.currency));
     let others = open.len() - 1 + prices.len().saturating_sub(MAX_COMPARED);
     let first = words.other_price(book.full_title(), own, &supplier.name, listed);
     let text = if others == 0 { first } else { format!("{first} {}", words.more_prices(others as u64)) };
@@ -155,27 +153,30 @@ async fn other_price_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Op
 }
 
 /// Returns the alarm about an order whose payment keeps failing, unless all payments do.
-fn order_payment_alarm(shop: &Shop, texts: Texts) -> Option<Alarm> {
-    if matches!(shop.orders.payments.known_status(), Status::Failing(_)) {
+fn order_payment_alarm(desk: &Desk) -> Option<Alarm> {
+    if matches!(desk.shop.orders.payments.known_status(), Status::Failing(_)) {
         return None;
     }
-    let (number, failure) = shop.orders.payments.troubled_order()?;
-    let text = online::trouble(texts, &number.short(), &failure);
-    Some(Alarm::with_link(text, format!("/desk/orders/{number}"), texts.desk_online().open_order()))
+    let (number, failure) = desk.shop.orders.payments.troubled_order()?;
+    let text = online::trouble(desk.texts, &number.short(), &failure);
+    Some(Alarm::with_link(text, format!("/desk/orders/{number}"), desk.texts.desk_online().open_order()))
 }
 
 /// Warns a shop that nears the EU's threshold while it delivers to a member state without a rate of its own.
-async fn distance_sales_alarm(shop: &Shop, texts: Texts) -> Option<Alarm> {
-    let settings = shop.settings.current();
-    if currency_code(&shop.currency) != Some("EUR") || !settings.pricing.uses_home_rate_abroad(settings.today()) {
+async fn distance_sales_alarm(desk: &Desk) -> Option<Alarm> {
+    let settings = desk.shop.settings.current();
+    if currency_code(&desk.shop.currency) != Some("EUR") || !settings.pricing.uses_home_rate_abroad(settings.today()) {
         return None;
     }
-    let years = shop.order_reader.distance_sales().await.ok()?;
+    let years = desk.shop.order_reader.distance_sales().await.ok()?;
     let (year, cents) = years.into_iter().find(|(_, cents)| *cents >= DISTANCE_WARNING_CENTS)?;
-    let words = texts.desk_reports();
-    let text =
-        format!("{} {}", words.distance_warning(texts.money(cents, &shop.currency), year), words.distance_rule());
-    Some(Alarm::with_link(text, setting_href(Setting::Vat), texts.desk_today().check_setting()))
+    let words = desk.texts.desk_reports();
+    let text = format!(
+        "{} {}",
+        words.distance_warning(desk.texts.money(cents, &desk.shop.currency), year),
+        words.distance_rule()
+    );
+    Some(Alarm::with_link(text, setting_href(Setting::Vat), desk.texts.desk_today().check_setting()))
 }
 
 fn setting_href(setting: Setting) -> String {

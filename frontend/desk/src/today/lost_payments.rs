@@ -1,25 +1,18 @@
 //! `/desk/today/lost-payments`: the online payments that a restore has left without an order.
 
-use crate::access::Seller;
+use crate::access::{Desk, Seller};
 use crate::orders::online::charge_href;
-use crate::page::{DeskFrame, Section, frame};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use payments::Failure;
-use shop::Shop;
 use shop::orders::payment_provider::lost::{LostPayment, LostPaymentsError};
-use text::Texts;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 #[derive(Template)]
 #[template(path = "pages/desk/lost_payments.html")]
 struct LostPaymentsPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     /// The payments, or why the provider can't be asked.
     rows: Result<Vec<PaymentRow>, &'static str>,
 }
@@ -34,31 +27,27 @@ struct PaymentRow {
 }
 
 impl PaymentRow {
-    fn new(shop: &Shop, texts: Texts, payment: LostPayment) -> Self {
+    fn new(desk: &Desk, payment: LostPayment) -> Self {
+        let texts = desk.texts;
         let charge = &payment.session.charge;
         Self {
-            amount: texts.money(charge.cents, &shop.currency),
-            time: texts.moment(payment.session.created_ms, shop.settings.current().zone()).shown,
+            amount: texts.money(charge.cents, &desk.shop.currency),
+            time: texts.moment(payment.session.created_ms, desk.shop.settings.current().zone()).shown,
             refund: match payment.refunded_cents {
                 Some(0) => texts.desk_today().not_refunded().into(),
-                Some(cents) => texts.desk_online().gone_back(texts.money(cents, &shop.currency)),
+                Some(cents) => texts.desk_online().gone_back(texts.money(cents, &desk.shop.currency)),
                 None => texts.desk_today().refunds_unknown().into(),
             },
-            dashboard: (!shop.orders.payments.is_simulated()).then(|| charge_href(charge)),
+            dashboard: (!desk.shop.orders.payments.is_simulated()).then(|| charge_href(charge)),
             payment,
         }
     }
 }
 
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let words = texts.desk_today();
-    let rows = match Box::pin(shop.orders.lost_payments()).await {
-        Ok(payments) => Ok(payments.into_iter().map(|payment| PaymentRow::new(&shop, texts, payment)).collect()),
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let words = desk.texts.desk_today();
+    let rows = match Box::pin(desk.shop.orders.lost_payments()).await {
+        Ok(payments) => Ok(payments.into_iter().map(|payment| PaymentRow::new(&desk, payment)).collect()),
         Err(LostPaymentsError::NoKey | LostPaymentsError::Provider(Failure::BadKey(_))) => {
             Err(words.lost_payments_need_key())
         }
@@ -68,10 +57,6 @@ pub(crate) async fn show(
         }
         Err(LostPaymentsError::Shop(problem)) => return Err(problem.into()),
     };
-    let page = LostPaymentsPage {
-        frame: frame(&request, words.lost_payments()),
-        desk: DeskFrame::new(&shop, &session, Section::Today),
-        rows,
-    };
+    let page = LostPaymentsPage { frame: desk.frame(Section::Today, words.lost_payments()), rows };
     Ok(private_page(StatusCode::OK, &page))
 }

@@ -1,9 +1,9 @@
 //! The titles whose last copy was sold in the last days.
 
+use crate::access::Desk;
 use crate::reports::period::last_days;
 use crate::reports::sellers::SoldTitle;
 use domain::Problem;
-use shop::Shop;
 
 const DAYS: i32 = 7;
 /// Maximum titles whose stock is looked up, unless the operator asks for all.
@@ -20,14 +20,14 @@ pub(super) struct SoldOut {
 }
 
 impl SoldOut {
-    pub(super) async fn load(shop: &Shop, texts: text::Texts, wants_all: bool) -> Result<Self, Problem> {
-        let week = last_days(&shop.settings.current(), DAYS);
+    pub(super) async fn load(desk: &Desk, wants_all: bool) -> Result<Self, Problem> {
+        let week = last_days(&desk.shop.settings.current(), DAYS);
         let (max_lookups, max_titles) = if wants_all { (u32::MAX, usize::MAX) } else { (MAX_LOOKUPS, MAX_TITLES) };
-        let sold = shop.order_reader.top_sellers(week.first, week.last, max_lookups).await?;
+        let sold = desk.shop.order_reader.top_sellers(week.first, week.last, max_lookups).await?;
         let books = sold.iter().filter_map(|seller| Some((seller.book.as_ref()?, seller.copies)));
         let mut sold_out = books.filter(|(book, _)| book.state().count() == 0 && book.state().can_be_reordered());
         let titles =
-            sold_out.by_ref().take(max_titles).map(|(book, copies)| SoldTitle::new(texts, book, copies)).collect();
+            sold_out.by_ref().take(max_titles).map(|(book, copies)| SoldTitle::new(desk.texts, book, copies)).collect();
         Ok(Self { titles, is_cut_short: sold_out.next().is_some() || sold.len() >= max_lookups as usize })
     }
 }

@@ -1,5 +1,6 @@
 //! The orders that wait for staff: how many each list has, and the oldest to pack.
 
+use crate::access::Desk;
 use crate::orders::row::OrderRow;
 use crate::orders::{put_aside, work_lists};
 use crate::to_order::SupplyTab;
@@ -7,7 +8,6 @@ use domain::Problem;
 use order_rules::online_payment::automatic_refund;
 use order_rules::tasks::ToDo;
 use serve::clock;
-use shop::Shop;
 use shop::order_reader::listing::{Counts, ListedOrder, OrderFilter, Page, Tab};
 use shop::stock::purchasing::lines_by_book;
 use text::Texts;
@@ -54,28 +54,29 @@ pub(super) struct WaitingOrder {
 }
 
 impl Work {
-    pub(super) async fn load(shop: &Shop, texts: Texts) -> Result<Self, Problem> {
+    pub(super) async fn load(desk: &Desk) -> Result<Self, Problem> {
+        let texts = desk.texts;
         let to_pack = OrderFilter::from(Tab::ToPack);
         let (counts, oldest) = futures::try_join!(
-            shop.order_reader.counts(),
-            shop.order_reader.list(&to_pack, Page::first(OLDEST_ORDERS))
+            desk.shop.order_reader.counts(),
+            desk.shop.order_reader.list(&to_pack, Page::first(OLDEST_ORDERS))
         )?;
         let has_orders = |to_do| counts.get(Tab::ToDo(to_do)).orders > 0;
         let uneven = if has_orders(ToDo::UnevenPayment) {
             let filter = OrderFilter::from(Tab::ToDo(ToDo::UnevenPayment));
-            shop.order_reader.list(&filter, Page::first(UNEVEN_ORDERS)).await?.orders
+            desk.shop.order_reader.list(&filter, Page::first(UNEVEN_ORDERS)).await?.orders
         } else {
             Vec::new()
         };
         let lists = Lists { texts, counts: &counts, uneven: &uneven };
         let list = |tab| lists.describe(tab);
         let others = ToDo::ALL.into_iter().filter(|to_do| is_listed_apart(*to_do) && lists.size(Tab::ToDo(*to_do)) > 0);
-        let rows = OrderRow::all(shop, texts, &oldest.orders).await;
+        let rows = OrderRow::all(desk, &oldest.orders).await;
         let waiting = rows.into_iter().zip(&oldest.orders).map(|(row, listed)| {
             let minutes = minutes_since(listed.order.complete_ms());
             WaitingOrder { row, waited: waited(texts, minutes), is_late: minutes >= LATE_HOURS * 60 }
         });
-        let supply = supply_lists(shop, texts, lists.size(Tab::Waiting) > 0).await;
+        let supply = supply_lists(desk, lists.size(Tab::Waiting) > 0).await;
         Ok(Self {
             tiles: TILES.map(list).into(),
             others: Some(Tab::Waiting)
@@ -142,16 +143,19 @@ impl Lists<'_> {
 }
 
 /// The books to buy and the delayed ones, as far as there are any.
-async fn supply_lists(shop: &Shop, texts: Texts, has_waiting_orders: bool) -> Vec<WorkList> {
-    let settings = shop.settings.current();
-    let queue = if has_waiting_orders { shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
-    let late = shop.stock.purchasing.overdue(&lines_by_book(&queue, settings.zone())).await.len();
-    let sizes =
-        [(SupplyTab::ToOrder, shop.stock.purchasing.titles_to_order().await.unwrap_or(0)), (SupplyTab::Overdue, late)];
+async fn supply_lists(desk: &Desk, has_waiting_orders: bool) -> Vec<WorkList> {
+    let settings = desk.shop.settings.current();
+    let queue =
+        if has_waiting_orders { desk.shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
+    let late = desk.shop.stock.purchasing.overdue(&lines_by_book(&queue, settings.zone())).await.len();
+    let sizes = [
+        (SupplyTab::ToOrder, desk.shop.stock.purchasing.titles_to_order().await.unwrap_or(0)),
+        (SupplyTab::Overdue, late),
+    ];
     let list = |(tab, titles): (SupplyTab, usize)| WorkList {
-        name: tab.label(texts),
+        name: tab.label(desk.texts),
         href: tab.href().into(),
-        orders: texts.titles(titles as u64),
+        orders: desk.texts.titles(titles as u64),
         note: String::new(),
     };
     sizes.into_iter().filter(|(_, titles)| *titles > 0).map(list).collect()

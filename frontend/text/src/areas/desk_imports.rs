@@ -87,9 +87,6 @@ texts! {
         korean: en "Korean", de "Koreanisch";
 
         choose_file: en "Choose a file that isn’t empty.", de "Wählen Sie eine Datei, die nicht leer ist.";
-        other_session:
-            en "This page was out of date, so nothing was imported. Upload the file again.",
-            de "Diese Seite war nicht mehr aktuell, daher wurde nichts importiert. Laden Sie die Datei noch einmal hoch.";
         invalid_field(field):
             en "The field {field} isn’t valid for this form, so nothing was imported. Upload the file again from this page.",
             de "Das Feld {field} ist in diesem Formular ungültig, daher wurde nichts importiert. Laden Sie die Datei auf dieser Seite noch einmal hoch.";

@@ -1,11 +1,10 @@
 //! The part of the page about backups that is updated while one runs: their state and their files, in words.
 
 use askama::Template;
+use desk::access::Desk;
 use domain::calendar::Zone;
 use operations::backups::{BackupFault, BackupFile, BackupOverview, BackupStage};
 use serve::clock;
-use shop::Shop;
-use shop::people::staff_sessions::OperatorSession;
 use std::time::Duration;
 use text::Texts;
 use text::formats::Moment;
@@ -33,17 +32,11 @@ struct FaultText {
 }
 
 impl Picture {
-    pub(super) fn new(
-        shop: &Shop,
-        session: &OperatorSession,
-        texts: Texts,
-        backups: BackupOverview,
-        is_awaited: bool,
-    ) -> Self {
+    pub(super) fn new(desk: &Desk, backups: BackupOverview, is_awaited: bool) -> Self {
         Self {
-            texts,
-            zone: shop.settings.current().zone().clone(),
-            token: shop.people.staff.gate.form_token(session),
+            texts: desk.texts,
+            zone: desk.shop.settings.current().zone().clone(),
+            token: desk.shop.people.staff.gate.form_token(&desk.session),
             key: Uuid::new_v4(),
             backups,
             is_awaited,

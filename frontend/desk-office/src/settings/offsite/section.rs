@@ -1,8 +1,8 @@
 //! The section about the off-site copy on the page of backups.
 
 use askama::Template;
+use desk::access::Desk;
 use operations::offsite_copy::{Failure, OffsiteCopy, RecoveryFile, Setup, Target, explain};
-use shop::Shop;
 use text::Texts;
 
 #[derive(Template)]
@@ -29,7 +29,8 @@ pub(super) struct FailureText {
 }
 
 impl OffsiteSection {
-    pub(in crate::settings) fn new(shop: &Shop, offsite: &OffsiteCopy, texts: Texts) -> Self {
+    pub(in crate::settings) fn new(desk: &Desk, offsite: &OffsiteCopy) -> Self {
+        let texts = desk.texts;
         let words = texts.desk_offsite();
         let report = offsite.report().unwrap_or_default();
         let describe = |title: &str, failure: &Failure| FailureText {
@@ -44,7 +45,7 @@ impl OffsiteSection {
             texts,
             setup: offsite.setup(),
             is_open: offsite.is_open_to_desk(),
-            stored: report.stored_ms.map(|at_ms| texts.moment(at_ms, shop.settings.current().zone()).shown),
+            stored: report.stored_ms.map(|at_ms| texts.moment(at_ms, desk.shop.settings.current().zone()).shown),
             lacks_replicas: report.lacks_replicas,
             needs_recovery_file: offsite.needs_recovery_file(),
             base_percent: report.base_percent,

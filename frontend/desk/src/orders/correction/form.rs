@@ -2,6 +2,7 @@
 
 use super::Values;
 use super::preview::part_name;
+use crate::access::Desk;
 use domain::ItemId;
 use domain::correction::{CreditReason, ReissueReason, RemovalReason};
 use domain::customer_edit::CustomerPart;
@@ -13,9 +14,7 @@ use order_rules::corrections::{self};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::json;
-use shop::Shop;
 use shop::orders::corrections::{Correction, InvoiceChanges, PlanError};
-use text::Texts;
 use text::typed_amounts::parse_amount;
 use web::copies_form::{keep_value, parse_remainders};
 use web::field::{Choice, Control, Field};
@@ -33,8 +32,7 @@ pub(super) enum CorrectionKind {
 }
 
 pub(super) struct CorrectionForm<'a> {
-    pub(super) shop: &'a Shop,
-    pub(super) texts: Texts,
+    pub(super) desk: &'a Desk,
     pub(super) kind: CorrectionKind,
     pub(super) order: &'a Order,
     pub(super) lines: Vec<OrderLine>,
@@ -47,7 +45,7 @@ impl CorrectionForm<'_> {
     }
 
     pub(super) const fn title(&self) -> &'static str {
-        let words = self.texts.corrections();
+        let words = self.desk.texts.corrections();
         match self.kind {
             CorrectionKind::Reissue => words.reissue(),
             CorrectionKind::Credit => words.credit(),
@@ -57,7 +55,8 @@ impl CorrectionForm<'_> {
 
     /// Fills in a new form.
     pub(super) async fn fill(&mut self) -> Result<(), PlanError> {
-        let Self { shop, order, texts, .. } = *self;
+        let Self { desk, order, .. } = *self;
+        let texts = desk.texts;
         match self.kind {
             CorrectionKind::Removal => {
                 corrections::check_unpacked(order)?;
@@ -69,9 +68,10 @@ impl CorrectionForm<'_> {
             }
             CorrectionKind::Reissue => {
                 let invoice = corrections::open_invoice(order)?;
-                let recipient = match shop.order_reader.customer(order).await.filter(|_| is_customer_newer(order)) {
-                    Some(customer) => shop.orders.documents.recipient_for(order, &customer),
-                    None => shop.orders.documents.recipient(invoice.letterhead.address).await?,
+                let recipient = match desk.shop.order_reader.customer(order).await.filter(|_| is_customer_newer(order))
+                {
+                    Some(customer) => desk.shop.orders.documents.recipient_for(order, &customer),
+                    None => desk.shop.orders.documents.recipient(invoice.letterhead.address).await?,
                 };
                 let mut taxes = order.taxes();
                 let values = [
@@ -94,13 +94,14 @@ impl CorrectionForm<'_> {
     }
 
     pub(super) fn fields(&self) -> Vec<Field> {
-        let Self { order, texts, .. } = *self;
+        let Self { desk, order, .. } = *self;
+        let texts = desk.texts;
         let words = texts.corrections();
         let items = order.payable().lines.into_iter().map(|line| line.item);
         match self.kind {
             CorrectionKind::Reissue => {
                 let exemptions =
-                    self.shop.settings.current().exemptions().iter().map(|one| choice(*one, texts.exemption(*one)));
+                    desk.shop.settings.current().exemptions().iter().map(|one| choice(*one, texts.exemption(*one)));
                 let exemptions = std::iter::once(Choice::new("", texts.tax().with_tax())).chain(exemptions).collect();
                 let reasons = [ReissueReason::Recipient, ReissueReason::Tax, ReissueReason::ShopDetails];
                 let mut fields = vec![
@@ -131,7 +132,7 @@ impl CorrectionForm<'_> {
                 let parts =
                     items.map(Some).chain([None]).filter(|item| corrections::creditable_cents(order, *item) > 0).map(
                         |item| {
-                            let rest = texts.money(corrections::creditable_cents(order, item), &self.shop.currency);
+                            let rest = texts.money(corrections::creditable_cents(order, item), &desk.shop.currency);
                             Choice::new(
                                 item.map_or_else(|| DELIVERY.into(), |item| item.to_string()),
                                 words.part_with_rest(part_name(texts, order, item), rest),
@@ -191,7 +192,7 @@ impl CorrectionForm<'_> {
     /// A list in which staff have to choose, unless it has one entry.
     fn list(&self, name: &str, label: &'static str, mut choices: Vec<Choice>) -> Field {
         if choices.len() != 1 {
-            choices.insert(0, Choice::new("", self.texts.addresses().choose()));
+            choices.insert(0, Choice::new("", self.desk.texts.addresses().choose()));
         }
         Field { is_required: true, ..self.field(name, label, Control::from_choices(choices, self.value(name))) }
     }
@@ -212,8 +213,8 @@ impl CorrectionForm<'_> {
                     DELIVERY => None,
                     item => Some(item.parse().map_err(|_| self.no_choice("part"))?),
                 },
-                amount: parse_amount(self.value("amount"), &self.shop.currency)
-                    .ok_or_else(|| Error::in_field("amount", self.texts.corrections().no_amount()))?,
+                amount: parse_amount(self.value("amount"), &self.desk.shop.currency)
+                    .ok_or_else(|| Error::in_field("amount", self.desk.texts.corrections().no_amount()))?,
                 reason: self.chosen("reason")?,
             },
             CorrectionKind::Removal => {
@@ -237,7 +238,10 @@ impl CorrectionForm<'_> {
         typed
             .map(|(line, text)| {
                 let rate = text.trim_end_matches('%').trim().replace(',', ".").parse();
-                Ok((line.item, rate.map_err(|_| Error::in_field("", self.texts.corrections().no_rate(&line.title)))?))
+                Ok((
+                    line.item,
+                    rate.map_err(|_| Error::in_field("", self.desk.texts.corrections().no_rate(&line.title)))?,
+                ))
             })
             .collect()
     }
@@ -247,7 +251,7 @@ impl CorrectionForm<'_> {
     }
 
     fn no_choice(&self, name: &'static str) -> Error {
-        Error::in_field(name, self.texts.corrections().choose())
+        Error::in_field(name, self.desk.texts.corrections().choose())
     }
 }
 

@@ -34,9 +34,10 @@ impl Preview {
         event: &EventKind,
         recipient: Option<&Addressee>,
     ) -> Result<Self, Problem> {
-        let CorrectionForm { shop, texts, order, .. } = *form;
+        let CorrectionForm { desk, order, .. } = *form;
+        let texts = desk.texts;
         let words = texts.corrections();
-        let currency: &str = &shop.currency;
+        let currency: &str = &desk.shop.currency;
         let mut changed = with_event(order, event.clone());
         let mut paragraphs = Vec::new();
         if let Some(recipient) = recipient {
@@ -55,10 +56,10 @@ impl Preview {
             });
             if changed.open_lines().next().is_none() {
                 paragraphs.push(words.will_cancel_order().into());
-                paragraphs.extend(shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await?);
+                paragraphs.extend(desk.shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await?);
             }
         }
-        let is_told = shop.settings.current().sender().is_some() && !order_rules::tasks::mails(order).is_empty();
+        let is_told = desk.shop.settings.current().sender().is_some() && !order_rules::tasks::mails(order).is_empty();
         paragraphs.push(if is_told { texts.desk_outcomes().customer_is_told() } else { words.not_told() }.into());
         Ok(Self {
             paragraphs,
@@ -86,14 +87,14 @@ impl Preview {
 
 /// Returns what looks like a slip in a new invoice.
 fn doubts(form: &CorrectionForm<'_>, changed: &Order, recipient: &Addressee) -> Vec<String> {
-    let texts = form.texts;
-    let settings = form.shop.settings.current();
+    let texts = form.desk.texts;
+    let settings = form.desk.shop.settings.current();
     let taxes = changed.taxes();
     let place = taxes
         .country
         .filter(|_| changed.is_delivery())
         .map(|country| Destination::new(country, taxes.region.as_deref()));
-    let usual = settings.pricing.taxes(place.as_ref(), settings.today(), &form.shop.currency).rates;
+    let usual = settings.pricing.taxes(place.as_ref(), settings.today(), &form.desk.shop.currency).rates;
     let odd_rates: BTreeSet<_> = taxes
         .corrected_rates
         .iter()

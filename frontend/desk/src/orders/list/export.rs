@@ -6,9 +6,9 @@ use super::sold_titles::SoldTitles;
 use crate::access::Seller;
 use crate::csv;
 use crate::orders::row;
+use crate::page::PageResult;
 use crate::reports::files::decimal;
-use actix_web::web::{Bytes, Data};
-use actix_web::{HttpRequest, HttpResponse};
+use actix_web::web::Bytes;
 use domain::billing::{Document, signed};
 use domain::csv::Dialect;
 use domain::event::Disposal;
@@ -22,9 +22,7 @@ use shop::Shop;
 use shop::order_reader::listing::{HandoverFilter, ListedOrder, Page, PaymentFilter, Tab};
 use std::io;
 use text::formats::Moment;
-use web::failure::PageRefusal;
 use web::page::unnamed;
-use web::visitor;
 
 /// Orders that are loaded at once.
 const CHUNK: u32 = 500;
@@ -59,14 +57,14 @@ const COLUMNS: [&str; 26] = [
 ];
 
 /// Streams the file.
-pub(crate) async fn download(_: Seller, shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let query = ListQuery::parse(visitor::texts(&request), request.query_string())?.at_page(1);
-    let dialect = csv::dialect(&request)?;
+pub(crate) async fn download(Seller(desk): Seller) -> PageResult {
+    let query = ListQuery::parse(desk.texts, desk.request.query_string())?.at_page(1);
+    let dialect = csv::dialect(&desk.request)?;
     let now_ms = clock::now_ms();
     // The first chunk is loaded before the response starts, so that an error is shown as a page and not as half a table.
-    let first = load_chunk(&shop, query, now_ms).await?;
+    let first = load_chunk(&desk.shop, query, now_ms).await?;
     let pieces = stream::try_unfold((Some(first), dialect.row(COLUMNS)), move |(chunk, mut text)| {
-        let shop = shop.clone();
+        let shop = desk.shop.clone();
         async move {
             let Some((orders, rest)) = chunk else { return Ok(None) };
             let titles = SoldTitles::load(&shop, orders.iter().map(|listed| &listed.order)).await;

@@ -2,15 +2,14 @@
 
 use super::pager::Pager;
 use super::query::{ListQuery, PAGE_SIZE};
+use crate::access::Desk;
 use crate::orders::bulk::selection::OmissionCause;
 use crate::orders::row::OrderRow;
 use crate::orders::{fakes, parcels};
 use domain::Fulfilment;
 use domain::Problem;
 use order_rules::unpaid::may_be_fake;
-use shop::Shop;
 use shop::order_reader::listing::{OrderPage, Page};
-use text::Texts;
 
 #[expect(clippy::struct_excessive_bools, reason = "each shows a button or a notice")]
 pub(crate) struct OrderTable {
@@ -29,13 +28,13 @@ pub(crate) struct OrderTable {
 }
 
 impl OrderTable {
-    pub(crate) async fn new(shop: &Shop, texts: Texts, query: &ListQuery, part: &OrderPage) -> Self {
+    pub(crate) async fn new(desk: &Desk, query: &ListQuery, part: &OrderPage) -> Self {
         let may_have_fakes = part.orders.iter().any(|listed| may_be_fake(&listed.order));
         let has_other_pages = part.total > part.orders.len() as u64;
         let is_narrowed = !query.search.is_empty() || query.has_filters();
         Self {
-            rows: OrderRow::all(shop, texts, &part.orders).await,
-            pager: Pager::new(texts, query, part, part.orders.len()),
+            rows: OrderRow::all(desk, &part.orders).await,
+            pager: Pager::new(desk.texts, query, part, part.orders.len()),
             can_pack: part
                 .orders
                 .iter()

@@ -6,21 +6,17 @@
 use crate::access::Seller;
 use crate::csv;
 use crate::orders::bulk::selection::{OmissionCause, SelectionQuery};
+use crate::page::PageResult;
 use crate::reports::files::decimal;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use domain::billing::{goods_cents, signed};
 use domain::csv::Dialect;
 use domain::customer::PersonalText;
 use domain::money::currency_code;
 use domain::{Problem, ProblemKind};
 use futures::stream;
-use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
 use shop::orders::packing::copies_to_pack;
 use text::{Language, countries};
-use web::failure::PageRefusal;
-use web::visitor;
 
 const COLUMNS: [&str; 17] = [
     "Order ID",
@@ -42,18 +38,17 @@ const COLUMNS: [&str; 17] = [
     "Gift",
 ];
 
-pub(crate) async fn download(_: Seller, shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let SelectionQuery { numbers, .. } = SelectionQuery::parse(texts, request.query_string())?;
-    let (orders, omissions) = super::load(&shop, &numbers).await;
+pub(crate) async fn download(Seller(desk): Seller) -> PageResult {
+    let SelectionQuery { numbers, .. } = SelectionQuery::parse(desk.texts, desk.request.query_string())?;
+    let (orders, omissions) = super::load(&desk.shop, &numbers).await;
     // A file that silently lacks a parcel looks complete.
     if let Some(omission) = omissions.first() {
         let is_temporary = matches!(omission.cause, OmissionCause::Unavailable | OmissionCause::NoAddress);
-        let detail = format!("{}: {}", omission.number.short(), omission.explain(texts));
+        let detail = format!("{}: {}", omission.number.short(), omission.explain(desk.texts));
         let (status, kind) = if is_temporary { (503, ProblemKind::NotNow) } else { (409, ProblemKind::StepNotAllowed) };
         return Err(Problem::definite(status, kind, detail).into());
     }
-    let rows = orders.iter().filter_map(|listed| row(listed, &shop.currency));
+    let rows = orders.iter().filter_map(|listed| row(listed, &desk.shop.currency));
     let table: String = std::iter::once(Dialect::Comma.row(COLUMNS)).chain(rows).collect();
     Ok(csv::file("parcels.csv", stream::iter([Ok(table.into())])))
 }

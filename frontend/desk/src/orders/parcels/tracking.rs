@@ -5,14 +5,11 @@
 
 use super::ParcelsPage;
 use super::tracking_file::{self, COLUMNS, Parcel};
-use crate::access::{SellerForm, SellerUpload, check_token};
+use crate::access::{SellerForm, SellerUpload};
 use crate::orders::bulk::selection::{self, CONCURRENCY, Omission, OmissionCause, format_numbers};
-use crate::page::{DeskFrame, Notice, Section, frame};
-use crate::upload::{TableUpload, read_token};
-use actix_multipart::Multipart;
+use crate::page::{DeskFrame, Notice, PageResult, Section};
+use crate::upload::TableUpload;
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::order::Order;
 use domain::tracking::Tracking;
@@ -24,9 +21,7 @@ use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
 use shop::orders::packing::{StaffStep, copies_to_pack};
 use text::Texts;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 const MAX_ROWS: usize = 2_000;
 /// Maximum size of the preview's form, in bytes.
@@ -35,8 +30,7 @@ pub(crate) const FORM_BYTES: usize = MAX_ROWS * 600;
 #[derive(Template)]
 #[template(path = "pages/desk/parcel_preview.html")]
 struct PreviewPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     rows: Vec<PreviewRow>,
     /// The sentence about the orders that are shipped with their number already.
     known: Option<String>,
@@ -89,26 +83,19 @@ fn is_shipped_with(order: &Order, tracking: &Tracking) -> bool {
     order.fulfilment() == Fulfilment::Shipped && order.tracking().is_some_and(has_number)
 }
 
-pub(crate) async fn preview(
-    SellerUpload(session): SellerUpload,
-    shop: Data<Shop>,
-    request: HttpRequest,
-    mut form: Multipart,
-) -> Result<HttpResponse, PageRefusal> {
-    check_token(&shop, &session, &read_token(&mut form).await)?;
-    let texts = visitor::texts(&request);
+pub(crate) async fn preview(SellerUpload(desk, mut form): SellerUpload) -> PageResult {
+    let texts = desk.texts;
     let words = texts.parcels();
     let upload =
         TableUpload { columns: COLUMNS, max_rows: MAX_ROWS, no_header: words.no_header(), no_rows: words.no_rows() };
-    let (parcels, mut faults) = match upload.read(&mut form, &request, texts).await {
+    let (parcels, mut faults) = match upload.read(&mut form).await {
         Ok(rows) => tracking_file::read(&rows, texts),
         Err((status, message)) => {
-            let page =
-                ParcelsPage { notice: Some(Notice::refusal(message)), ..ParcelsPage::new(&shop, &request, &session) };
+            let page = ParcelsPage { notice: Some(Notice::refusal(message)), ..ParcelsPage::new(&desk) };
             return Ok(private_page(status, &page));
         }
     };
-    let look_up = async |parcel: Parcel| (parcel.line, find_order(&shop, parcel).await);
+    let look_up = async |parcel: Parcel| (parcel.line, find_order(&desk.shop, parcel).await);
     let mut matches = Vec::new();
     let mut known = 0;
     for (line, result) in stream::iter(parcels).map(look_up).buffered(CONCURRENCY).collect::<Vec<_>>().await {
@@ -120,8 +107,7 @@ pub(crate) async fn preview(
     }
     faults.sort();
     let page = PreviewPage {
-        frame: frame(&request, words.preview()),
-        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        frame: desk.frame(Section::Orders, words.preview()),
         rows: matches.iter().map(|found| PreviewRow::new(texts, found, &matches)).collect(),
         known: (known > 0).then(|| words.known(known)),
         faults: faults.into_iter().map(|(line, fault)| words.in_row(line, fault)).collect(),
@@ -181,23 +167,19 @@ impl PreviewRow {
 }
 
 /// Ships the ticked orders, each on its own.
-pub(crate) async fn ship(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
+pub(crate) async fn ship(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
     let values = fields.iter().filter(|(name, _)| name == "parcel").map(|(_, value)| serde_json::from_str(value));
-    let parcels: Vec<Confirmation> = values.collect::<Result<_, _>>().map_err(|_| selection::invalid(texts))?;
-    let results = stream::iter(&parcels).map(|parcel| ship_parcel(&shop, parcel, session.who())).buffered(CONCURRENCY);
+    let parcels: Vec<Confirmation> = values.collect::<Result<_, _>>().map_err(|_| selection::invalid(desk.texts))?;
+    let results =
+        stream::iter(&parcels).map(|parcel| ship_parcel(&desk.shop, parcel, desk.who())).buffered(CONCURRENCY);
     let (shipped, omissions) = selection::partition(results.collect().await);
-    tracing::info!(operator = session.name(), who = %session.who(), orders = shipped.len(), "orders were shipped from a file");
+    tracing::info!(operator = desk.session.name(), who = %desk.who(), orders = shipped.len(), "orders were shipped from a file");
     let notice = if parcels.is_empty() {
-        Notice::refusal(texts.desk_bulk().none_selected())
+        Notice::refusal(desk.texts.desk_bulk().none_selected())
     } else {
-        Notice::done(texts.parcels().shipped(shipped.len() as u64))
+        Notice::done(desk.texts.parcels().shipped(shipped.len() as u64))
     };
-    let page = ParcelsPage { notice: Some(notice), omissions, ..ParcelsPage::new(&shop, &request, &session) };
+    let page = ParcelsPage { notice: Some(notice), omissions, ..ParcelsPage::new(&desk) };
     Ok(private_page(StatusCode::OK, &page))
 }
 

@@ -1,13 +1,11 @@
 //! `/desk/orders/pick`: the books to take from the shelves, for all orders to pack or for selected ones.
 
-use crate::access::Seller;
+use crate::access::{Desk, Seller};
 use crate::orders::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use crate::orders::list::query::ListQuery;
 use crate::orders::work_lists::{self, format_position};
-use crate::page::{DeskFrame, Section, frame};
+use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::http::StatusCode;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::order::Order;
 use domain::shelf::ShelfKey;
@@ -17,13 +15,9 @@ use order_rules::put_aside::units_on_shelf;
 use order_rules::tasks::ToDo;
 use serve::clock;
 use session::Seen;
-use shop::Shop;
 use shop::order_reader::listing::{ListedOrder, OrderFilter, OrderPage, Page, Tab};
 use std::collections::BTreeMap;
-use text::Texts;
-use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
-use web::visitor;
+use web::page::private_page;
 
 /// Maximum orders of a picking list. More are picked in several rounds.
 const MAX_ORDERS: u32 = 500;
@@ -31,8 +25,7 @@ const MAX_ORDERS: u32 = 500;
 #[derive(Template)]
 #[template(path = "pages/desk/pick.html")]
 struct PickPage {
-    frame: Frame,
-    desk: DeskFrame,
+    frame: DeskFrame,
     /// The address of the list of orders.
     back: String,
     books: Vec<Pick>,
@@ -65,22 +58,18 @@ struct Pick {
 }
 
 /// Shows the books by shelf, except those that customers have withdrawn.
-pub(crate) async fn show(
-    Seller(session): Seller,
-    shop: Data<Shop>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let texts = visitor::texts(&request);
-    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
+pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
+    let texts = desk.texts;
+    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, desk.request.query_string())?;
     let for_packing = |order: &Order| OmissionCause::for_step(order, Fulfilment::Packed);
     let (part, mut omissions, back) = if numbers.is_empty() {
-        let after = ListQuery::parse(texts, request.query_string())?.after;
+        let after = ListQuery::parse(texts, desk.request.query_string())?.after;
         // Unlike the orders to pack, these include the withdrawn ones, which the page names.
         let filter = OrderFilter::from(Tab::State(Fulfilment::Placed));
-        let part = shop.order_reader.list(&filter, Page { after, ..Page::first(MAX_ORDERS) }).await?;
+        let part = desk.shop.order_reader.list(&filter, Page { after, ..Page::first(MAX_ORDERS) }).await?;
         (part, Vec::new(), work_lists::href(Tab::ToPack))
     } else {
-        let (orders, omissions) = selection::load(&shop, &numbers, for_packing).await;
+        let (orders, omissions) = selection::load(&desk.shop, &numbers, for_packing).await;
         (OrderPage { orders, ..OrderPage::default() }, omissions, back.href())
     };
     let mut to_pack = Vec::new();
@@ -92,17 +81,16 @@ pub(crate) async fn show(
             Some(cause) => omissions.push(Omission { number: listed.order.number, cause }),
         }
     }
-    let books = picks(&shop, texts, &to_pack).await;
+    let books = picks(&desk, &to_pack).await;
     let withdrawn = part.orders.iter().filter(|listed| ToDo::Withdrawal.applies_to(&listed.order));
     let later_orders = part.total.saturating_sub(part.skipped + part.orders.len() as u64);
     let copies: u64 = books.iter().map(|book| u64::from(book.copies)).sum();
     let page = PickPage {
-        frame: frame(&request, texts.desk_bulk().picking_list()),
-        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        frame: desk.frame(Section::Orders, texts.desk_bulk().picking_list()),
         back,
         summary: texts.desk_bulk().pick_summary(copies, texts.desk_lists().orders().format(to_pack.len() as u64)),
         books,
-        moment: texts.moment(clock::now_ms(), shop.settings.current().zone()).shown,
+        moment: texts.moment(clock::now_ms(), desk.shop.settings.current().zone()).shown,
         withdrawn: withdrawn.map(|listed| listed.order.number).collect(),
         test_orders,
         notes: to_pack.iter().copied().filter_map(note).collect(),
@@ -117,7 +105,7 @@ fn note(ListedOrder { order, customer }: &ListedOrder) -> Option<(OrderNumber, S
     Some((order.number, customer.as_ref()?.note.as_ref()?.as_str().to_owned()))
 }
 
-async fn picks(shop: &Shop, texts: Texts, orders: &[&ListedOrder]) -> Vec<Pick> {
+async fn picks(desk: &Desk, orders: &[&ListedOrder]) -> Vec<Pick> {
     // The copies of each order, by book and by whether they are put aside.
     let mut by_place = BTreeMap::<(ItemId, bool), Vec<(&Order, u32)>>::new();
     for ListedOrder { order, .. } in orders.iter().copied() {
@@ -129,13 +117,14 @@ async fn picks(shop: &Shop, texts: Texts, orders: &[&ListedOrder]) -> Vec<Pick> 
             }
         }
     }
-    let mut picks = join_all(by_place.iter().map(|(place, orders)| pick(shop, texts, *place, orders))).await;
+    let mut picks = join_all(by_place.iter().map(|(place, orders)| pick(desk, *place, orders))).await;
     picks.sort_by_cached_key(|pick| (pick.is_aside, ShelfKey::new(&pick.shelf), pick.title.to_lowercase()));
     picks
 }
 
-async fn pick(shop: &Shop, texts: Texts, (item, is_aside): (ItemId, bool), orders: &[(&Order, u32)]) -> Pick {
-    let book = shop.books.browse.book(item, &Seen::default()).await.ok();
+async fn pick(desk: &Desk, (item, is_aside): (ItemId, bool), orders: &[(&Order, u32)]) -> Pick {
+    let texts = desk.texts;
+    let book = desk.shop.books.browse.book(item, &Seen::default()).await.ok();
     let state = book.as_ref().map(|found| found.value.state());
     let share = |(order, copies): &(&Order, u32)| match copies {
         1 => order.number.short(),
