@@ -44,7 +44,7 @@ struct PicturePage {
 
 /// The part of the page that is updated.
 #[derive(Template)]
-#[template(path = "parts/desk_picture.html")]
+#[template(path = "parts/desk/system/picture.html")]
 struct Picture {
     texts: Texts,
     /// The titles of all faults.

@@ -62,7 +62,7 @@ struct ReplicaPage {
 
 /// The part of the page that is updated.
 #[derive(Template)]
-#[template(path = "parts/desk_replica.html")]
+#[template(path = "parts/desk/system/replica.html")]
 struct Live {
     texts: Texts,
     /// The state of the replica; `None` if the shop does not have it yet.

@@ -18,7 +18,7 @@ const ROW: (u32, u32) = (34, 16);
 
 /// The copies of a book, with a bar for each holder.
 #[derive(Debug, PartialEq, Eq, Template)]
-#[template(path = "parts/desk_rights.html")]
+#[template(path = "parts/desk/system/rights.html")]
 pub(crate) struct Rights {
     width: u32,
     height: u32,

@@ -124,7 +124,7 @@ pub struct DeskFrame {
 
 /// A template of its own, so that it is not compiled into each page.
 #[derive(Template)]
-#[template(path = "parts/desk_navigation.html")]
+#[template(path = "parts/desk/navigation.html")]
 struct Navigation<'a> {
     frame: &'a DeskFrame,
 }

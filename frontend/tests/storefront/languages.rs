@@ -5,14 +5,18 @@ use crate::stage::{Answer, Stage, books};
 use reqwest::Method;
 use std::collections::BTreeSet;
 use std::fs;
+use std::path::Path;
 use std::sync::LazyLock;
 use text::Language;
 
 /// The English texts with three words or more, split at their placeholders.
 static ENGLISH_SENTENCES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
     let mut found = BTreeSet::new();
-    for area in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/text/src/areas")).expect("a directory") {
-        let source = fs::read_to_string(area.expect("a file").path()).expect("an area can be read");
+    let areas = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/text/src/areas"));
+    let entries = [areas.to_owned(), areas.join("desk")].map(|folder| fs::read_dir(folder).expect("a directory"));
+    let paths = entries.into_iter().flatten().map(|entry| entry.expect("a file").path());
+    for area in paths.filter(|path| path.is_file()) {
+        let source = fs::read_to_string(area).expect("an area can be read");
         for text in english_literals(&source) {
             let pieces = text.split(['{', '}']).step_by(2).map(|piece| piece.trim().to_owned());
             found.extend(pieces.filter(|piece| piece.split_whitespace().count() >= 3));

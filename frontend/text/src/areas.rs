@@ -9,42 +9,6 @@ pub(crate) mod cart;
 pub(crate) mod checkout;
 pub(crate) mod corrections;
 pub(crate) mod desk;
-pub(crate) mod desk_access;
-pub(crate) mod desk_appearance;
-pub(crate) mod desk_backups;
-pub(crate) mod desk_badges;
-pub(crate) mod desk_books;
-pub(crate) mod desk_bulk;
-pub(crate) mod desk_changes;
-pub(crate) mod desk_checklist;
-pub(crate) mod desk_collections;
-pub(crate) mod desk_customers;
-pub(crate) mod desk_discounts;
-pub(crate) mod desk_documents;
-pub(crate) mod desk_failures;
-pub(crate) mod desk_fakes;
-pub(crate) mod desk_gift_cards;
-pub(crate) mod desk_imports;
-pub(crate) mod desk_lists;
-pub(crate) mod desk_offsite;
-pub(crate) mod desk_online;
-pub(crate) mod desk_order_page;
-pub(crate) mod desk_orders;
-pub(crate) mod desk_outcomes;
-pub(crate) mod desk_pages;
-pub(crate) mod desk_payments;
-pub(crate) mod desk_person;
-pub(crate) mod desk_plans;
-pub(crate) mod desk_reports;
-pub(crate) mod desk_scan;
-pub(crate) mod desk_settings;
-pub(crate) mod desk_stripe;
-pub(crate) mod desk_supply;
-pub(crate) mod desk_system;
-pub(crate) mod desk_till;
-pub(crate) mod desk_today;
-pub(crate) mod desk_waiting;
-pub(crate) mod desk_withdrawals;
 pub(crate) mod discounts;
 pub(crate) mod documents;
 pub(crate) mod duties;
@@ -85,29 +49,29 @@ pub use browse::BrowseTexts;
 pub use cart::CartTexts;
 pub use checkout::CheckoutTexts;
 pub use desk::DeskTexts;
-pub use desk_access::DeskAccessTexts;
-pub use desk_appearance::DeskAppearanceTexts;
-pub use desk_books::DeskBookTexts;
-pub use desk_changes::DeskChangeTexts;
-pub use desk_checklist::DeskChecklistTexts;
-pub use desk_collections::DeskCollectionTexts;
-pub use desk_customers::DeskCustomerTexts;
-pub use desk_failures::DeskFailureTexts;
-pub use desk_fakes::DeskFakeTexts;
-pub use desk_imports::DeskImportTexts;
-pub use desk_online::DeskOnlineTexts;
-pub use desk_order_page::DeskOrderPageTexts;
-pub use desk_orders::DeskOrderTexts;
-pub use desk_outcomes::DeskOutcomeTexts;
-pub use desk_pages::DeskPageTexts;
-pub use desk_payments::DeskPaymentTexts;
-pub use desk_plans::DeskPlanTexts;
-pub use desk_scan::DeskScanTexts;
-pub use desk_settings::DeskSettingTexts;
-pub use desk_stripe::DeskStripeTexts;
-pub use desk_till::DeskTillTexts;
-pub use desk_today::DeskTodayTexts;
-pub use desk_withdrawals::DeskWithdrawalTexts;
+pub use desk::access::DeskAccessTexts;
+pub use desk::appearance::DeskAppearanceTexts;
+pub use desk::books::DeskBookTexts;
+pub use desk::changes::DeskChangeTexts;
+pub use desk::checklist::DeskChecklistTexts;
+pub use desk::collections::DeskCollectionTexts;
+pub use desk::customers::DeskCustomerTexts;
+pub use desk::failures::DeskFailureTexts;
+pub use desk::fakes::DeskFakeTexts;
+pub use desk::imports::DeskImportTexts;
+pub use desk::online::DeskOnlineTexts;
+pub use desk::order_page::DeskOrderPageTexts;
+pub use desk::orders::DeskOrderTexts;
+pub use desk::outcomes::DeskOutcomeTexts;
+pub use desk::pages::DeskPageTexts;
+pub use desk::payments::DeskPaymentTexts;
+pub use desk::plans::DeskPlanTexts;
+pub use desk::scan::DeskScanTexts;
+pub use desk::settings::DeskSettingTexts;
+pub use desk::stripe::DeskStripeTexts;
+pub use desk::till::DeskTillTexts;
+pub use desk::today::DeskTodayTexts;
+pub use desk::withdrawals::DeskWithdrawalTexts;
 pub use documents::DocumentTexts;
 pub use failures::FailureTexts;
 pub use formats::FormatTexts;
@@ -131,6 +95,19 @@ pub use status::StatusTexts;
 pub use supplier_lists::SupplierListTexts;
 pub use tax::TaxTexts;
 pub use withdrawal::WithdrawalTexts;
+
+// The macros find the module of an area by the name of its method.
+pub(crate) use desk::{
+    access as desk_access, appearance as desk_appearance, backups as desk_backups, badges as desk_badges,
+    books as desk_books, bulk as desk_bulk, changes as desk_changes, checklist as desk_checklist,
+    collections as desk_collections, customers as desk_customers, discounts as desk_discounts,
+    documents as desk_documents, failures as desk_failures, fakes as desk_fakes, gift_cards as desk_gift_cards,
+    imports as desk_imports, lists as desk_lists, offsite as desk_offsite, online as desk_online,
+    order_page as desk_order_page, orders as desk_orders, outcomes as desk_outcomes, pages as desk_pages,
+    payments as desk_payments, person as desk_person, plans as desk_plans, reports as desk_reports, scan as desk_scan,
+    settings as desk_settings, stripe as desk_stripe, supply as desk_supply, system as desk_system, till as desk_till,
+    today as desk_today, waiting as desk_waiting, withdrawals as desk_withdrawals,
+};
 
 /// Declares [`Phrasebook`]. An area that is missing here does not compile. The modules stay outside, where `rustfmt` finds them.
 macro_rules! areas {

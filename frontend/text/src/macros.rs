@@ -68,9 +68,9 @@ macro_rules! texts {
             $(pub(crate) $name: $crate::macros::form_type!($name ($($($parameter),+)?) $en),)+
         }
 
-        pub(super) static ENGLISH: Forms =
+        pub(crate) static ENGLISH: Forms =
             Forms { $($name: $crate::macros::form!(English $name ($($($parameter),+)?) $en)),+ };
-        pub(super) static GERMAN: Forms =
+        pub(crate) static GERMAN: Forms =
             Forms { $($name: $crate::macros::form!(German $name ($($($parameter),+)?) $de)),+ };
     };
 }

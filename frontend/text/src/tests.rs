@@ -172,7 +172,7 @@ fn every_text_is_used() {
         if [',', ';', '('].iter().any(|end| settings.contains(&format!(" {}.{}{end}", form.area, form.name))) {
             return true;
         }
-        let own_file = format!("areas/{}.rs", form.area);
+        let own_file = format!("areas/{}.rs", form.area.replace("desk_", "desk/"));
         let mut callers = callers.iter().filter(|(calls, ..)| calls.contains(&form.name));
         callers.any(|(calls, has_area, path)| *has_area || calls.contains(&form.area) || path.ends_with(&own_file))
     };

@@ -38,13 +38,13 @@ struct ShopFooter<'a> {
 }
 
 #[derive(Template)]
-#[template(path = "parts/desk_head.html")]
+#[template(path = "parts/desk/head.html")]
 struct DeskHead<'a> {
     frame: &'a Frame,
 }
 
 #[derive(Template)]
-#[template(path = "parts/desk_languages.html")]
+#[template(path = "parts/desk/languages.html")]
 struct DeskLanguages<'a> {
     frame: &'a Frame,
 }

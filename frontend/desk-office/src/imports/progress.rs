@@ -22,7 +22,7 @@ const MAX_SHOWN: usize = 50;
 const AVAILABILITY: &str = "availability";
 
 #[derive(Template)]
-#[template(path = "parts/desk_import.html")]
+#[template(path = "parts/desk/imports/progress.html")]
 #[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
 pub(super) struct Progress {
     texts: Texts,

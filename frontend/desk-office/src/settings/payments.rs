@@ -23,7 +23,7 @@ fn box_name(handover: Handover, method: Payment) -> String {
     format!("{}.{}", setting_for(handover).name(), payment_method::form_value(method))
 }
 
-/// The content of `parts/desk_setting_payments.html`.
+/// The content of `parts/desk/settings/payments.html`.
 pub(super) struct PaymentsView {
     /// The settings as a whole. They are hidden fields.
     pub(super) wholes: Vec<Field>,

@@ -13,7 +13,7 @@ use shop::orders::payment_provider::Status;
 use text::Texts;
 use web::field::{Control, Field};
 
-/// The content of `parts/desk_setting_stripe.html`.
+/// The content of `parts/desk/settings/stripe.html`.
 pub(super) struct StripeView {
     /// The badges beside the row.
     pub(super) badges: Vec<StripeBadge>,

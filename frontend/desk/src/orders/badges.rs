@@ -16,7 +16,7 @@ use text::Texts;
 
 /// A label in a coloured pill. A template renders it with `{{ badge|safe }}`.
 #[derive(Clone, Debug, PartialEq, Eq, Template)]
-#[template(path = "parts/desk_badge.html")]
+#[template(path = "parts/desk/orders/badge.html")]
 pub(crate) struct Badge {
     pub(crate) label: String,
     classes: &'static str,

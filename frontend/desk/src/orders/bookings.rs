@@ -50,7 +50,7 @@ pub(crate) struct BookingForm {
     sure: Option<String>,
 }
 
-/// Takes a form of `parts/desk_order_payments.html` or `parts/desk_order_next.html`.
+/// Takes a form of `parts/desk/orders/payments.html` or `parts/desk/orders/next.html`.
 pub(crate) async fn submit(SellerForm(desk, form): SellerForm<BookingForm>, number: Path<String>) -> PageResult {
     let order = load(&desk.shop, &number).await?;
     let (result, done) = match form.what {

@@ -15,7 +15,7 @@ use shop::order_reader::notes::{MAX_NOTE_CHARS, NoteText, StaffNote};
 use text::formats::Moment;
 use uuid::Uuid;
 
-/// The content of `parts/desk_order_notes.html`.
+/// The content of `parts/desk/orders/notes.html`.
 pub(super) struct Notes {
     pub(super) rows: Vec<NoteRow>,
     /// The random id of the form, with which a repetition counts once.

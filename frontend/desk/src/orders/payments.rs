@@ -19,7 +19,7 @@ use shop::orders::packing::{copies_to_pack, lapses_uncollected, last_day_to_coll
 use text::formats::Moment;
 use text::{Fact, Texts};
 
-/// The content of `parts/desk_order_payments.html`, and the payments in `parts/desk_order_next.html`.
+/// The content of `parts/desk/orders/payments.html`, and the payments in `parts/desk/orders/next.html`.
 pub(super) struct Payments {
     /// Why the order can't be packed, or until when it is kept.
     pub(super) remark: Option<String>,

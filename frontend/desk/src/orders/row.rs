@@ -1,4 +1,4 @@
-//! An order as a row of a list. `parts/desk_order_cells.html` renders it.
+//! An order as a row of a list. `parts/desk/orders/cells.html` renders it.
 
 use super::badges::{Badge, handover, payment_badge, short_day, state_badge};
 use super::{href, withdrawal};

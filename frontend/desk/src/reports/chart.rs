@@ -18,7 +18,7 @@ const MAX_DAILY_BARS: usize = 62;
 
 /// A chart, which renders itself.
 #[derive(Debug, Template)]
-#[template(path = "parts/desk_chart.html")]
+#[template(path = "parts/desk/reports/chart.html")]
 pub(crate) struct Chart {
     /// A description for screen readers.
     description: String,

@@ -22,7 +22,7 @@ const MAX_NAMED_ORDERS: usize = 3;
 
 /// The first orders that wait for a title.
 #[derive(Template)]
-#[template(path = "parts/desk_waiting_orders.html")]
+#[template(path = "parts/desk/to_order/waiting_orders.html")]
 pub(super) struct WaitingOrders<'a> {
     texts: Texts,
     item: ItemId,
@@ -38,7 +38,7 @@ impl<'a> WaitingOrders<'a> {
 }
 
 #[derive(Template)]
-#[template(path = "parts/desk_supply_book.html")]
+#[template(path = "parts/desk/to_order/supply_book.html")]
 pub(super) struct BookCell {
     pub(super) item: ItemId,
     pub(super) title: String,

@@ -1,4 +1,41 @@
-//! The texts of the desk's frame, and words that many of its pages use.
+//! The texts of the desk's frame, and words that many of its pages use. Its pages have an area each, in `desk/`.
+
+pub(crate) mod access;
+pub(crate) mod appearance;
+pub(crate) mod backups;
+pub(crate) mod badges;
+pub(crate) mod books;
+pub(crate) mod bulk;
+pub(crate) mod changes;
+pub(crate) mod checklist;
+pub(crate) mod collections;
+pub(crate) mod customers;
+pub(crate) mod discounts;
+pub(crate) mod documents;
+pub(crate) mod failures;
+pub(crate) mod fakes;
+pub(crate) mod gift_cards;
+pub(crate) mod imports;
+pub(crate) mod lists;
+pub(crate) mod offsite;
+pub(crate) mod online;
+pub(crate) mod order_page;
+pub(crate) mod orders;
+pub(crate) mod outcomes;
+pub(crate) mod pages;
+pub(crate) mod payments;
+pub(crate) mod person;
+pub(crate) mod plans;
+pub(crate) mod reports;
+pub(crate) mod scan;
+pub(crate) mod settings;
+pub(crate) mod stripe;
+pub(crate) mod supply;
+pub(crate) mod system;
+pub(crate) mod till;
+pub(crate) mod today;
+pub(crate) mod waiting;
+pub(crate) mod withdrawals;
 
 use crate::macros::texts;
 

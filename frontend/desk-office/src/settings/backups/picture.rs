@@ -11,7 +11,7 @@ use text::formats::Moment;
 use uuid::Uuid;
 
 #[derive(Template)]
-#[template(path = "parts/desk_backups.html")]
+#[template(path = "parts/desk/settings/backups.html")]
 pub(super) struct Picture {
     texts: Texts,
     zone: Zone,

@@ -6,7 +6,7 @@ use operations::offsite_copy::{Failure, OffsiteCopy, RecoveryFile, Setup, Target
 use text::Texts;
 
 #[derive(Template)]
-#[template(path = "parts/desk_offsite.html")]
+#[template(path = "parts/desk/settings/offsite.html")]
 pub(in crate::settings) struct OffsiteSection {
     texts: Texts,
     setup: Setup,
@@ -20,7 +20,7 @@ pub(in crate::settings) struct OffsiteSection {
     failure: Option<FailureText>,
 }
 
-/// A failure in words, for `parts/desk_offsite_failure.html`.
+/// A failure in words, for `parts/desk/settings/offsite_failure.html`.
 pub(super) struct FailureText {
     pub(super) title: String,
     pub(super) advice: &'static str,

@@ -24,7 +24,7 @@ impl Change {
     }
 }
 
-/// What a change has done. `parts/desk_bulk_outcome.html` renders it.
+/// What a change has done. `parts/desk/orders/bulk_outcome.html` renders it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Outcome {
     pub(super) change: Change,

@@ -165,7 +165,7 @@ impl OmissionCause {
     }
 }
 
-/// An order that an action has left out. `parts/desk_left_out.html` renders a list of them.
+/// An order that an action has left out. `parts/desk/orders/left_out.html` renders a list of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Omission {
     pub(crate) number: OrderNumber,

@@ -1,4 +1,4 @@
-//! A page of orders with their checkboxes and actions, as lists and the search show it in `parts/desk_order_table.html`.
+//! A page of orders with their checkboxes and actions, as lists and the search show it in `parts/desk/orders/table.html`.
 
 use super::pager::Pager;
 use super::query::{ListQuery, PAGE_SIZE};
