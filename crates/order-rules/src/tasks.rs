@@ -8,14 +8,13 @@ pub mod shop_mails;
 
 use crate::unpaid::is_fake;
 use crate::{advance_payment, balances, conflicts, delays, long_waits, online_payment, put_aside, uncollected};
-pub use domain::DAY_MS;
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::{Direction, Method, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::follow_up::ShopMail;
 use domain::online_payment::PaymentEvent;
 use domain::order::Order;
-use domain::{Fulfilment, ItemId, MINUTE_MS, WEEK_MS};
+use domain::{DAY_MS, Fulfilment, ItemId, MINUTE_MS, WEEK_MS};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -8,5 +8,3 @@ pub mod tax;
 pub mod v1;
 pub mod waiting;
 mod whole;
-
-pub use domain::customer;

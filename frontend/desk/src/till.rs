@@ -13,7 +13,7 @@ use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
-use domain::{OrderNumber, Problem};
+use domain::{MINUTE_MS, OrderNumber, Problem};
 use futures::{StreamExt as _, future, stream};
 use questions::Group;
 use serve::clock;
@@ -72,7 +72,7 @@ impl Status {
     pub(crate) fn new(desk: &Desk, state: &TillState) -> Self {
         let moment = |at_ms| desk.texts.moment(at_ms, desk.shop.settings.current().zone()).shown;
         let age = |newest_ms: u64| {
-            let minutes = clock::now_ms().saturating_sub(newest_ms) / 60_000;
+            let minutes = clock::now_ms().saturating_sub(newest_ms) / MINUTE_MS;
             desk.texts.desk_till().newest_sale(moment(newest_ms), crate::today::waited(desk.texts, minutes))
         };
         Self {

@@ -3,7 +3,7 @@
 //! [`Setting::BlockedSenders`] has a line for each: the code of a network or a mailbox, the end of the block, and the fake order.
 
 use crate::{Setting, ShopSettings};
-use domain::OrderNumber;
+use domain::{DAY_MS, OrderNumber};
 
 /// Days for which a sender is blocked. Providers give an address to another customer after a while.
 pub const BLOCK_DAYS: u64 = 30;
@@ -38,7 +38,7 @@ impl ShopSettings {
 /// Blocks the network or the mailbox with this code, because of a fake order.
 pub fn add(blocks: &mut Vec<Block>, code: String, order: OrderNumber, now_ms: u64) {
     blocks.retain(|block| block.code != code);
-    blocks.push(Block { code, until_ms: now_ms + BLOCK_DAYS * 24 * 60 * 60 * 1000, order });
+    blocks.push(Block { code, until_ms: now_ms + BLOCK_DAYS * DAY_MS, order });
     blocks.drain(..blocks.len().saturating_sub(MAX_BLOCKS));
 }
 

@@ -5,9 +5,8 @@ use crate::reader::Reader;
 use crate::{Setting, ShopSettings};
 use brand::Logo;
 use domain::billing::DeliveryDays;
-use domain::customer::Country;
+use domain::customer::{Country, Customer};
 use pricing::is_in_eu;
-use public_api::customer::Customer;
 use text::{BaseLanguage, ENGLISH, Language, MarkedText, Texts};
 
 /// The largest German invoice that needs no address of the buyer.

@@ -4,7 +4,7 @@ use super::ShopSettings;
 use crate::returns::STATUTORY_DAYS;
 use crate::{ChosenCards, accepted_payments, payment_method};
 use domain::billing::{SoldRate, Tariff, goods_cents};
-use domain::customer::{CustomerId, Handover, Payment, PersonalText, Terms};
+use domain::customer::{Customer, CustomerId, Handover, Payment, PersonalText, Terms};
 use domain::delay::LaterOrder;
 use domain::discount::SoldDiscount;
 use domain::draw::Draw;
@@ -14,7 +14,6 @@ use domain::tax::Taxes;
 use domain::waiting::AwaitedLine;
 use domain::{Money, Problem, ProblemKind};
 use pricing::{Contents, Destination, Discount, Inapplicable, NoDelivery, Shipment};
-use public_api::customer::Customer;
 use text::Language;
 
 impl ShopSettings {

@@ -10,11 +10,11 @@ pub use tier_clients::orders::{OrderLookupError, OrdersPart};
 
 use crate::books::browse::{Book, Browse};
 use crate::people::customers::Customers;
+use domain::customer::Customer;
 use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
 use domain::sale::SoldLine;
 use domain::{Buyer, OrderId, OrderNumber};
 use futures::future::{join_all, try_join_all};
-use public_api::customer::Customer;
 use session::{Seen, Session};
 use settings::SettingsStore;
 use std::cmp::Reverse;

@@ -1,10 +1,10 @@
 //! Formats numbers, money, dates and lists of names in the reader's language. Templates neither count nor compute.
 
 use crate::{ENGLISH, Language, Texts};
-use domain::Published;
 use domain::calendar::{Date, Zone};
 use domain::money::{currency_sign, has_decimals};
 use domain::tax::TaxRate;
+use domain::{DAY_S, HOUR_S, MINUTE_MS, Published};
 
 /// Formats `cents` in English: `€12.50`.
 pub fn money(cents: u64, currency: &str) -> String {
@@ -110,7 +110,7 @@ impl Texts {
     /// Formats an hour and a minute of any day: `17:00`.
     pub fn time_of_day(self, (hour, minute): (i8, i8)) -> String {
         let minutes = u64::from(hour.unsigned_abs()) * 60 + u64::from(minute.unsigned_abs());
-        self.time(minutes * 60_000, &Zone::UTC)
+        self.time(minutes * MINUTE_MS, &Zone::UTC)
     }
 
     /// Formats a time in Unix milliseconds, with the abbreviation of its zone.
@@ -160,8 +160,8 @@ impl Texts {
         match seconds {
             0..120 => format!("{seconds} {}", self.formats().seconds()),
             120..7_200 => format!("{} {}", seconds / 60, self.formats().minutes()),
-            7_200..172_800 => format!("{} {}", seconds / 3_600, self.formats().hours()),
-            _ => format!("{} {}", self.number(seconds / 86_400), self.formats().days()),
+            7_200..172_800 => format!("{} {}", seconds / HOUR_S, self.formats().hours()),
+            _ => format!("{} {}", self.number(seconds / DAY_S), self.formats().days()),
         }
     }
 }

@@ -4,12 +4,11 @@ use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};
 use domain::calendar::Zone;
 use domain::correction::{CreditReason, ReissueReason, RemovalReason};
-use domain::customer::Country;
+use domain::customer::{Address, Country, Customer};
 use domain::order::Order;
 use domain::tax::Exemption;
 use domain::withdrawal::Withdrawal;
 use domain::{BookField, Condition, Format, Fulfilment, ItemId, ItemState};
-use public_api::customer::{Address, Customer};
 
 impl Texts {
     pub const fn book_field(self, field: BookField) -> &'static str {

@@ -3,9 +3,8 @@
 use crate::field::{Choice, Control, Field};
 use crate::form_fields::FieldReader;
 use domain::address::{AddressFormat, AddressPart, has_regions, region_code, regions, split_region};
-use domain::customer::{Country, PersonalText};
+use domain::customer::{Address, Country, PersonalText};
 use pricing::Destination;
-use public_api::customer::Address;
 use text::{Texts, countries};
 
 /// What an address is for. It decides the prefix of the fields' names.

@@ -9,11 +9,11 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use document_text::labels::Barcode;
 use domain::balance::CardOrigin;
+use domain::customer::Customer;
 use domain::draw::BalanceEvent;
 use domain::gift_card::{CardCode, OrderCard};
 use domain::order::Order;
 use order_rules::balances::is_specimen;
-use public_api::customer::Customer;
 use shop::Shop;
 use text::Link;
 

@@ -1,8 +1,8 @@
 //! Builders for the OpenAPI descriptions of operations: parameters, responses with examples, and errors.
 
+use domain::customer::Customer;
 use domain::{IdempotencyKey, ItemId, Problem, ProblemKind, Quantity, Shortfall};
 use public_api::classic::Failure;
-use public_api::customer::Customer;
 use serde::Serialize;
 use serde_json::{Value, json};
 use serve::params::MAX_TEXT_LENGTH;

@@ -15,7 +15,7 @@ const LINE_ENDS: (u32, u32) = (170, 400);
 const DURATION_X: u32 = 530;
 const RADIUS: u32 = 13;
 /// Minimum and maximum length of a line, in milliseconds.
-const SPAN_MS: (u64, u64) = (1_000, 60_000);
+const SPAN_MS: (u64, u64) = (1_000, domain::MINUTE_MS);
 /// Shorter delays, in milliseconds, can't be measured, because the frontend does not ask the catalogs often enough.
 const MIN_DELAY_MS: u64 = 300;
 

@@ -7,6 +7,7 @@ use crate::access::Desk;
 use crate::page::Notice;
 use actix_web::http::StatusCode;
 use domain::booking::Direction;
+use domain::customer::Customer;
 use domain::event::{Disposal, EventKind, Mail, Return};
 use domain::order::Order;
 use domain::{Fulfilment, FulfilmentStep, Problem, ProblemKind};
@@ -16,7 +17,6 @@ use order_rules::online_payment::{refund_under_way, takes_booking};
 use order_rules::put_aside;
 use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, prohibition, step_obstacle};
 use order_rules::tasks::mails;
-use public_api::customer::Customer;
 use text::Texts;
 use web::page::status_of;
 

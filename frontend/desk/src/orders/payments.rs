@@ -4,13 +4,13 @@ use super::next_action::NextAction;
 use super::times::Times;
 use super::{online, online_refund};
 use crate::access::Desk;
-use domain::Fulfilment;
 use domain::balance::BalanceId;
 use domain::booking::{Booking, Direction, Method, RecordedBooking};
 use domain::draw::{BalanceEvent, DrawKey};
 use domain::event::EventKind;
 use domain::gift_card::CardKey;
 use domain::order::Order;
+use domain::{Fulfilment, MINUTE_MS};
 use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::{advance_payment, balances, online_payment};
 use settings::payment_method;
@@ -245,7 +245,7 @@ fn remark(desk: &Desk, order: &Order) -> Option<String> {
     let outlook = match advance_payment::lapse_ms(order) {
         Some(ms) => {
             // The lapse follows its deadline by a minute.
-            let deadline_ms = advance_payment::deadline_ms(order).filter(|deadline_ms| ms - deadline_ms <= 60_000);
+            let deadline_ms = advance_payment::deadline_ms(order).filter(|deadline_ms| ms - deadline_ms <= MINUTE_MS);
             texts.desk_payments().lapses(texts.deadline(deadline_ms.unwrap_or(ms), settings.zone()).shown)
         }
         None if advance_payment::is_deadline_lifted(order) => texts.desk_waiting().deadline_lifted().into(),

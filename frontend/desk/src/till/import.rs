@@ -14,7 +14,7 @@ use actix_web::web::block;
 use askama::Template;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
 use book_files::sales_file::{SalesColumns, SalesTable, parse_moment};
-use domain::Problem;
+use domain::{MINUTE_MS, Problem};
 use flate2::Compression;
 use flate2::read::{ZlibDecoder, ZlibEncoder};
 use serve::clock;
@@ -214,7 +214,8 @@ impl Import<'_> {
         let (words, settings, now_ms) = (texts.desk_till(), shop.settings.current(), clock::now_ms());
         let newest_imported_ms = shop.buying.till.state().await?.last_import.and_then(|last| last.newest_line_ms);
         let is_first = file.begin_ms.is_none();
-        let after_imported = newest_imported_ms.filter(|_| file.was_read_otherwise).map(|newest_ms| newest_ms + 60_000);
+        let after_imported =
+            newest_imported_ms.filter(|_| file.was_read_otherwise).map(|newest_ms| newest_ms + MINUTE_MS);
         let first_day = file.lines.first().map(|line| settings.zone().start_ms(settings.zone().day(line.at_ms)));
         let begin_ms = *file.begin_ms.get_or_insert(after_imported.or(first_day).unwrap_or(now_ms).min(now_ms));
         let outcomes = shop.buying.till.preview(&file).await?;

@@ -3,6 +3,7 @@
 use super::wording;
 use domain::calendar::Zone;
 use domain::till::TillLine;
+use domain::{HOUR_MS, MINUTE_MS};
 use shop::buying::till::{LineOutcome, MAX_QUESTIONS, SalesFile, Tally};
 use std::collections::BTreeMap;
 use text::Texts;
@@ -11,9 +12,9 @@ use text::Texts;
 const MAX_ROWS: usize = 300;
 const MAX_FAULTS: usize = 20;
 /// A night is shorter, so a longer time without sales is a closed day or a missing file.
-const GAP_MS: u64 = 30 * 60 * 60 * 1000;
+const GAP_MS: u64 = 30 * HOUR_MS;
 /// How far a till's clock may be ahead without a warning.
-const AHEAD_MS: u64 = 15 * 60 * 1000;
+const AHEAD_MS: u64 = 15 * MINUTE_MS;
 
 pub(super) struct Preview {
     pub(super) period: String,

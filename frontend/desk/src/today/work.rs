@@ -4,7 +4,7 @@ use crate::access::Desk;
 use crate::orders::row::OrderRow;
 use crate::orders::{put_aside, work_lists};
 use crate::to_order::SupplyTab;
-use domain::Problem;
+use domain::{MINUTE_MS, Problem};
 use order_rules::online_payment::automatic_refund;
 use order_rules::tasks::ToDo;
 use serve::clock;
@@ -162,7 +162,7 @@ async fn supply_lists(desk: &Desk, has_waiting_orders: bool) -> Vec<WorkList> {
 }
 
 fn minutes_since(ms: u64) -> u64 {
-    clock::now_ms().saturating_sub(ms) / 60_000
+    clock::now_ms().saturating_sub(ms) / MINUTE_MS
 }
 
 /// Whether a to-do has neither a tile nor an alarm.

@@ -28,7 +28,7 @@ use crate::orders::visitor_limits::VisitorLimits;
 use crate::people::customers::Customers;
 use crate::stock::queues::Queues;
 use cluster::Secrets;
-use domain::customer::Terms;
+use domain::customer::{Customer, Terms};
 use domain::event::EventKind;
 use domain::follow_up::ShopMail;
 use domain::order::{Purchase, Receipt};
@@ -37,7 +37,6 @@ use domain::{Buyer, IdempotencyKey, OperatorName, OrderId, OrderNumber, shortfal
 use futures::future::join_all;
 use order_rules::events::EventRequest;
 use pricing::QuoteLine;
-use public_api::customer::Customer;
 use serve::clock;
 use serve::request_id::{self, RequestId};
 use session::Seen;

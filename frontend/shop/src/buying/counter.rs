@@ -21,7 +21,9 @@ use domain::event::Return;
 use domain::offers::StockedOffer;
 use domain::order::Order;
 use domain::sale::{Basket, Line, QuoteLine, Refused};
-use domain::{Buyer, Fulfilment, IdempotencyKey, ItemId, Money, OperatorName, OrderId, Problem, ProblemKind, Quantity};
+use domain::{
+    Buyer, Fulfilment, IdempotencyKey, ItemId, MINUTE_MS, Money, OperatorName, OrderId, Problem, ProblemKind, Quantity,
+};
 use futures::{StreamExt, stream};
 use order_rules::events::returnable;
 use session::Seen;
@@ -33,7 +35,7 @@ use tier_clients::catalogs::Catalogs;
 /// Maximum packed orders that are read for a book.
 const MAX_PACKED_ORDERS: u32 = 20;
 /// How long the copy of a collected order may still be on a list of scans.
-const JUST_COLLECTED_MS: u64 = 15 * 60 * 1000;
+const JUST_COLLECTED_MS: u64 = 15 * MINUTE_MS;
 /// Offers whose orders are read at once.
 const CONCURRENT_OFFERS: usize = 8;
 /// The buyer of orders by phone.

@@ -2,22 +2,21 @@
 //!
 //! A failure of the server pauses all mails, and a deferral only its own. Both delays double with each failure.
 
-use domain::OrderNumber;
 use domain::event::MailOutcome;
+use domain::{DAY_MS, MINUTE_MS, OrderNumber};
 use mail::{SendError, ServerError, Stage};
-use order_rules::tasks::DAY_MS;
 use std::collections::BTreeMap;
 
 /// The first and the longest pause after a failure of the server.
-const SERVER_PAUSE_MS: (u64, u64) = (15_000, 15 * 60_000);
+const SERVER_PAUSE_MS: (u64, u64) = (15_000, 15 * MINUTE_MS);
 /// The first and the longest delay of a single mail.
-const MAIL_DELAY_MS: (u64, u64) = (30_000, 30 * 60_000);
+const MAIL_DELAY_MS: (u64, u64) = (30_000, 30 * MINUTE_MS);
 /// Time after which a mail that keeps being deferred counts as refused, so that staff see it. Failures of the server don't count.
 const MAX_DEFERRAL_MS: u64 = 3 * DAY_MS;
 /// Time after its delay in which a mail is tried again. If this frontend has not done so by then, another one has.
-const RETRY_WINDOW_MS: u64 = 60_000;
+const RETRY_WINDOW_MS: u64 = MINUTE_MS;
 /// Time after a pause at which a failure is forgotten if no mail has tried the server again. Alarms are retried more often.
-const FAILURE_LIFETIME_MS: u64 = 20 * 60_000;
+const FAILURE_LIFETIME_MS: u64 = 20 * MINUTE_MS;
 
 /// Why an attempt did not send a mail.
 #[derive(Clone, Debug, PartialEq, Eq)]

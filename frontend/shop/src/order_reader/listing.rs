@@ -7,6 +7,7 @@ use super::OrderReader;
 use crate::books::browse::Book;
 use domain::calendar::{Date, add_days};
 use domain::code::Code;
+use domain::customer::Customer;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{ItemId, OrderNumber, Problem};
@@ -16,7 +17,6 @@ use order_rules::listing::messages::{ChangesQuery, ListQuery, SealedOrder, Seale
 use order_rules::report::Period;
 use order_rules::search::Search;
 use order_rules::search::words::has_words;
-use public_api::customer::Customer;
 use session::Seen;
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -2,13 +2,13 @@
 
 use super::OrderReader;
 use super::listing::{ListedOrder, Page, Tab};
+use domain::customer::Customer;
 use domain::{OrderNumber, Problem};
 use futures::future::try_join_all;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use order_rules::listing::messages::SearchQuery;
 use order_rules::search::Search;
 use order_rules::search::words::query_words;
-use public_api::customer::Customer;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum orders of one request.

@@ -3,12 +3,12 @@
 //! Encrypted data never change, so an edit stores a new record, and an event names it.
 
 use super::OrderService;
+use domain::customer::Customer;
 use domain::customer_edit::{CustomerEdit, CustomerPart};
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind};
 use pricing::Destination;
-use public_api::customer::Customer;
 use std::collections::BTreeSet;
 
 /// An edit that a member of staff asks for.

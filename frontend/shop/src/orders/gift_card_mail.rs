@@ -4,12 +4,12 @@ use super::order_mail_text::{greeting, message_id};
 use crate::gift_cards::CodeKeys;
 use crate::mails::Draft;
 use domain::balance::CardOrigin;
+use domain::customer::Customer;
 use domain::event::Mail;
 use domain::gift_card::OrderCard;
 use domain::order::Order;
 use mail::Letter;
 use order_rules::balances::is_specimen;
-use public_api::customer::Customer;
 use settings::ShopSettings;
 use text::{Link, Texts};
 

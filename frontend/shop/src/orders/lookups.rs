@@ -7,9 +7,9 @@
 
 use crate::people::accounts::comparison_form;
 use domain::account::Email;
+use domain::customer::Customer;
 use domain::order::Order;
 use domain::{OrderId, OrderNumber};
-use public_api::customer::Customer;
 use session::rate_limiter::GuessLimiter;
 use std::time::Duration;
 use store::{Edit, Kind, Store, StoreError, Table};

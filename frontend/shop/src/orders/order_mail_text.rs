@@ -12,6 +12,7 @@ use domain::billing::Document;
 use domain::booking::Method;
 use domain::calendar::Zone;
 use domain::correction::RemovalReason;
+use domain::customer::Customer;
 use domain::event::Mail;
 use domain::order::Order;
 use domain::sale::SoldLine;
@@ -19,7 +20,6 @@ use domain::tracking::Tracking;
 use domain::{Fulfilment, ItemId};
 use mail::Letter;
 use order_rules::tasks::enclosures::enclosed;
-use public_api::customer::Customer;
 use settings::{Setting, ShopSettings, legal_text};
 use text::{Fact, Link, MailWording, Texts};
 

@@ -1,13 +1,13 @@
 //! Exports and erases the personal data of an order.
 
 use super::{OrderService, progress};
+use domain::customer::Customer;
 use domain::event::EventKind;
 use domain::note::Note;
 use domain::online_payment::PaymentEvent;
 use domain::order::{Order, Receipt};
 use domain::{OperatorName, OrderNumber, Problem};
 use order_rules::advance_payment;
-use public_api::customer::Customer;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

@@ -8,7 +8,7 @@ use crate::order_reader::{OrderLookupError, OrderReader};
 use domain::account::Email;
 use domain::event::EventKind;
 use domain::order::Order;
-use domain::{Fulfilment, OrderId, VisitorLimit};
+use domain::{DAY_MS, Fulfilment, HOUR_MS, MINUTE_MS, OrderId, VisitorLimit};
 use futures::future::join_all;
 use order_rules::unpaid::unpaid_copies;
 use serve::clock;
@@ -21,14 +21,14 @@ use std::time::Duration;
 /// How often one visitor at a limit can make the shop look up their orders: burst, and interval of one more time.
 const LOOKUPS: (u32, Duration) = (30, Duration::from_secs(5));
 /// Time after which a purchase without an order is taken to have failed.
-const PURCHASE_MS: u64 = 60_000;
+const PURCHASE_MS: u64 = MINUTE_MS;
 /// Orders from shared addresses that raise the alarm. One or two may be the operator's own.
 const MIN_SHARED_ORDERS: u32 = 3;
 /// Time for which such an order counts.
-const SHARED_ORDER_MS: u64 = 24 * 60 * 60 * 1000;
+const SHARED_ORDER_MS: u64 = DAY_MS;
 
 /// Time for which staff are told that a visitor has met a limit.
-const REFUSAL_MS: u64 = 4 * 60 * 60 * 1000;
+const REFUSAL_MS: u64 = 4 * HOUR_MS;
 /// Stands for an e-mail address that a visitor has not typed yet. No real code is so large.
 const NEW_MAILBOX: SenderCode = SenderCode(u64::MAX);
 

@@ -4,10 +4,9 @@ pub mod email;
 mod index;
 pub mod request;
 
-use domain::customer::{CustomerId, PersonalText, SealedCustomer};
+use domain::customer::{Customer, CustomerId, PersonalText, SealedCustomer};
 use order_rules::CustomerKey;
 use order_rules::search::SearchKey;
-use public_api::customer::Customer;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::sync::Arc;

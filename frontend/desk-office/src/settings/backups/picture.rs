@@ -3,6 +3,7 @@
 use askama::Template;
 use desk::access::Desk;
 use domain::calendar::Zone;
+use domain::{DAY_S, HOUR_S, MINUTE_MS};
 use operations::backups::{BackupFault, BackupFile, BackupOverview, BackupStage};
 use serve::clock;
 use std::time::Duration;
@@ -112,7 +113,7 @@ impl Picture {
     fn next(&self) -> Option<String> {
         let at_ms = self.backups.next_ms?;
         let words = self.texts.desk_backups();
-        let is_near = at_ms < clock::now_ms() + 60_000;
+        let is_near = at_ms < clock::now_ms() + MINUTE_MS;
         Some(if is_near { words.shortly().to_owned() } else { self.moment(at_ms).shown })
     }
 
@@ -145,8 +146,8 @@ fn size(texts: Texts, bytes: u64) -> String {
 fn rhythm(texts: Texts, interval: Duration) -> String {
     let words = texts.desk_backups();
     match interval.as_secs() {
-        seconds if seconds.is_multiple_of(86_400) => words.every_days(seconds / 86_400),
-        seconds if seconds.is_multiple_of(3600) => words.every_hours(seconds / 3600),
+        seconds if seconds.is_multiple_of(DAY_S) => words.every_days(seconds / DAY_S),
+        seconds if seconds.is_multiple_of(HOUR_S) => words.every_hours(seconds / HOUR_S),
         seconds if seconds.is_multiple_of(60) => words.every_minutes(seconds / 60),
         seconds => words.every_seconds(seconds),
     }

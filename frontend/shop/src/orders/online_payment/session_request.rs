@@ -4,12 +4,12 @@
 //! from later steps.
 
 use domain::billing::goods_cents;
+use domain::customer::Customer;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use order_rules::online_payment::reference;
 use order_rules::online_payment::rounds::session_end_ms;
 use payments::{Item, SessionRequest};
-use public_api::customer::Customer;
 use text::Texts;
 
 /// Returns the request for an order's page. `currency` is a code, and `shop_url` has no trailing slash.

@@ -5,9 +5,8 @@
 use crate::order_reader::OrderLookupError;
 use crate::orders::OrderService;
 use domain::order::Order;
-use domain::{OrderNumber, Problem};
+use domain::{DAY_MS, OrderNumber, Problem};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
-use order_rules::tasks::DAY_MS;
 use payments::{Failure, PaidSession, PaymentQuery, Provider, Refund, RefundState};
 use std::time::Duration;
 use tokio::time::{Instant, timeout_at};

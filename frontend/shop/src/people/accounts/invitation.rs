@@ -8,7 +8,7 @@ use super::{AccountError, LOOK_PAUSE};
 use crate::Shop;
 use crate::common::claim::{self, ATTEMPT, Attempt, ClaimStep};
 use domain::account::Password;
-use domain::{OperatorName, Problem};
+use domain::{DAY_MS, OperatorName, Problem};
 use serve::clock;
 use std::time::{Duration, Instant};
 use store::{Edit, ObjectsError, Table};
@@ -17,7 +17,7 @@ use uuid::Uuid;
 /// The page that a link opens.
 pub const PATH: &str = "/desk/welcome";
 /// Lifetime of a link, in milliseconds.
-const LIFETIME_MS: u64 = 24 * 60 * 60 * 1000;
+const LIFETIME_MS: u64 = DAY_MS;
 /// Maximum wait for others who use a link.
 const CLAIM_TIMEOUT: Duration = Duration::from_secs(8);
 /// Hexadecimal digits of the time and of the signature in a code.

@@ -8,7 +8,7 @@ use serve::clock;
 use session::Member;
 
 /// Lifetime of a code, in milliseconds.
-const LIFETIME_MS: u64 = 60 * 60 * 1000;
+const LIFETIME_MS: u64 = domain::HOUR_MS;
 
 impl Accounts {
     /// Returns a code, and the account's own spelling of its address, to which the code has to go; `None` without an account.

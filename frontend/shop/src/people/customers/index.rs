@@ -5,9 +5,8 @@
 
 use super::Customers;
 use cluster::Member;
-use domain::customer::{PersonalText, SealedCustomer};
+use domain::customer::{Customer, PersonalText, SealedCustomer};
 use order_rules::search::CustomerTerms;
-use public_api::customer::Customer;
 use std::sync::Arc;
 use std::time::Duration;
 

@@ -7,8 +7,7 @@ use super::{email, with_single_lines};
 use domain::Problem;
 use domain::account::Email;
 use domain::address::{AddressFormat, has_regions};
-use domain::customer::PersonalText;
-use public_api::customer::{Address, Customer};
+use domain::customer::{Address, Customer, PersonalText};
 
 /// Returns the customer as the shop stores it. `adds_tax` says whether the tax depends on the region of a delivery.
 ///

@@ -9,7 +9,7 @@ use actix_web::cookie::time::Duration;
 use actix_web::cookie::{Cookie, SameSite};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use domain::OperatorName;
+use domain::{HOUR_S, OperatorName};
 use session::rate_limiter::{Address, RateLimited, RateLimiter};
 use session::seal::{Purpose, Seal};
 use uuid::Uuid;
@@ -18,7 +18,7 @@ pub const COOKIE: &str = "bookend-desk";
 /// The cookie's path: browsers send it to the desk only.
 const PATH: &str = "/desk";
 /// Duration of a session in seconds: a working day.
-pub(super) const SESSION_S: u64 = 12 * 60 * 60;
+pub(super) const SESSION_S: u64 = 12 * HOUR_S;
 /// Rate limit of guesses at the token from one address: burst, and interval of one more guess.
 const GUESSES: (u32, std::time::Duration) = (10, std::time::Duration::from_secs(10));
 
