@@ -16,7 +16,7 @@ use serve::endpoint::{Endpoint, at};
 use serve::input::Query;
 use serve::{Refusal, clock};
 use shop::Shop;
-use shop::buying::till::{FileChoices, LineOutcome, Tally, Unclear};
+use shop::till::{FileChoices, LineOutcome, Tally, Unclear};
 use utoipa::ToSchema;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 use web::bearer::ManagerToken;
@@ -148,7 +148,7 @@ async fn import(
     Query(query): Query<TillQuery>,
     body: Bytes,
 ) -> Result<HttpResponse, Refusal> {
-    let (till, zone) = (&shop.buying.till, shop.settings.loaded().await.map_err(Problem::from)?.zone().clone());
+    let (till, zone) = (&shop.till, shop.settings.loaded().await.map_err(Problem::from)?.zone().clone());
     let is_preview = query.preview;
     let start =
         query.cursor.as_deref().filter(|_| !is_preview).map_or(Ok(0), str::parse).map_err(|_| wrong_cursor())?;

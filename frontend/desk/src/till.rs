@@ -1,4 +1,4 @@
-//! `/desk/till`: the open questions about a till's sales, and the way to import more. `shop::buying::till` explains the import.
+//! `/desk/till`: the open questions about a till's sales, and the way to import more. `shop::till` explains the import.
 
 pub(crate) mod answers;
 mod choices;
@@ -17,7 +17,7 @@ use domain::{MINUTE_MS, OrderNumber, Problem};
 use futures::{StreamExt as _, future, stream};
 use questions::Group;
 use serve::clock;
-use shop::buying::till::{OpenQuestion, TillState};
+use shop::till::{OpenQuestion, TillState};
 use std::collections::BTreeSet;
 use text::Link;
 use web::page::{private_page, see_other};
@@ -96,7 +96,7 @@ async fn customers(desk: &Desk, questions: &[OpenQuestion]) -> Customers {
 }
 
 async fn till_page(desk: &Desk, status: StatusCode, report: Report) -> Result<HttpResponse, Problem> {
-    let till = &desk.shop.buying.till;
+    let till = &desk.shop.till;
     let state = till.state().await?;
     let all = state.questions();
     let open = if all.is_empty() { Vec::new() } else { till.review(&all[..all.len().min(MAX_SHOWN)]).await? };

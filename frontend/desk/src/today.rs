@@ -74,7 +74,7 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         SoldOut::load(&desk, desk.request.query_string() == "titles=all"),
         setup::checklist(&desk),
         shop.stock.unrecognised.list(),
-        shop.buying.till.state(),
+        shop.till.state(),
         // Staff may be looking because a customer could not pay.
         shop.orders.payments.current_status(),
     );

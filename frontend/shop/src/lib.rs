@@ -15,6 +15,7 @@ pub mod people;
 mod start;
 pub mod stock;
 pub mod system;
+pub mod till;
 
 pub use start::ShopConfig;
 pub use tier_clients::objects::ObjectsError;
@@ -23,6 +24,7 @@ use std::sync::Arc;
 
 /// The services of each group, and what they share.
 pub struct Shop {
+    pub till: till::Till,
     pub buying: buying::BuyingServices,
     pub orders: Arc<orders::OrderService>,
     pub gift_cards: Arc<gift_cards::GiftCards>,

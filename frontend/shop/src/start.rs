@@ -12,7 +12,6 @@ use crate::buying::checkout::Checkout;
 use crate::buying::codes::Codes;
 use crate::buying::counter::Counter;
 use crate::buying::gifts::Marks;
-use crate::buying::till::Till;
 use crate::common::change_record::ChangeRecord;
 use crate::common::currency::Currency;
 use crate::common::watchers::{Most, Watchers};
@@ -39,6 +38,7 @@ use crate::system::census::Census;
 use crate::system::health::ReplicaHealth;
 use crate::system::restore_notice::RestoreNotice;
 use crate::system::served_by::ServedBy;
+use crate::till::Till;
 use cluster::{Member, Paths, ReplicaName, Secrets};
 use covers::PngCovers;
 use lists::{Links, Lists};
@@ -165,11 +165,11 @@ impl Shop {
         let members = if secrets.encrypt { config.members } else { Vec::new() };
         let health = ReplicaHealth::new(config.name.clone(), members, clients.clone());
         Self {
+            till: Till::new(counter.clone(), store),
             buying: BuyingServices {
                 carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
                 checkout,
                 codes: Codes::new(store, &settings, &currency, &gift_cards),
-                till: Till::new(counter.clone(), store),
                 counter,
                 lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
                 marks: Marks::new(store, secret),
@@ -212,7 +212,7 @@ impl Shop {
         let shop = Arc::clone(self);
         task::spawn(async move { shop.people.staff.sign_outs.keep_current().await });
         task::spawn(Arc::clone(&self.orders).run_outbox());
-        task::spawn(self.buying.till.clone().keep_finishing());
+        task::spawn(self.till.clone().keep_finishing());
         task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.stock.on_order.clone()));
         task::spawn(self.books.sourcing.clone().keep_lists_current(Arc::clone(&self.buying.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());

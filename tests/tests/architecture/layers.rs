@@ -36,8 +36,9 @@ const LAYERS: [(&str, &[&str]); 18] = [
 const BESIDE_SHOP: [&str; 6] = ["covers", "document-text", "lists", "own-pages", "session", "settings"];
 
 /// The groups of `shop` from the top down. Each may use only those after it.
-const SHOP_GROUPS: [&str; 11] = [
+const SHOP_GROUPS: [&str; 12] = [
     "admin",
+    "till",
     "buying",
     "orders",
     "gift_cards",

@@ -8,8 +8,8 @@ use actix_web::http::StatusCode;
 use domain::Problem;
 use domain::till::TillLine;
 use serde::Deserialize;
-use shop::buying::till::{Answer, AnswerOutcome, Ticket};
 use shop::order_reader::listing::Tab;
+use shop::till::{Answer, AnswerOutcome, Ticket};
 use text::{Link, Texts};
 use web::page::status_of;
 
@@ -66,7 +66,7 @@ fn parse_lines(json: &str) -> Option<Vec<(Ticket, TillLine)>> {
 }
 
 pub(crate) async fn submit(SellerForm(desk, form): SellerForm<AnswerForm>) -> PageResult {
-    let (till, texts) = (&desk.shop.buying.till, desk.texts);
+    let (till, texts) = (&desk.shop.till, desk.texts);
     let invalid = || Problem::invalid("answer", texts.desk_books().unreadable_form());
     if !form.reopen.is_empty() {
         let lines = parse_lines(&form.reopen).ok_or_else(invalid)?;

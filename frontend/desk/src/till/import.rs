@@ -18,7 +18,7 @@ use domain::{MINUTE_MS, Problem};
 use flate2::Compression;
 use flate2::read::{ZlibDecoder, ZlibEncoder};
 use serve::clock;
-use shop::buying::till::{FileChoices, SalesFile, Tally, Unclear};
+use shop::till::{FileChoices, SalesFile, Tally, Unclear};
 use std::io::Read as _;
 use text::Texts;
 use web::form_error::Error;
@@ -171,7 +171,7 @@ impl Import<'_> {
             .filter(|begin_ms| *begin_ms <= clock::now_ms());
         let choices =
             FileChoices { columns: columns.clone(), date_order: choices::read_date_order(&self.values), begin_ms };
-        match shop.buying.till.read(&self.upload.table, choices).await? {
+        match shop.till.read(&self.upload.table, choices).await? {
             Err(Unclear::Columns) => Ok(self.ask_for_columns(columns.clone(), columns.is_some())),
             Err(Unclear::DateOrder(date)) => {
                 let step = ImportStage::Question(
@@ -212,13 +212,13 @@ impl Import<'_> {
     async fn preview(&self, mut file: SalesFile, has_wrong_begin: bool) -> Result<HttpResponse, Problem> {
         let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let (words, settings, now_ms) = (texts.desk_till(), shop.settings.current(), clock::now_ms());
-        let newest_imported_ms = shop.buying.till.state().await?.last_import.and_then(|last| last.newest_line_ms);
+        let newest_imported_ms = shop.till.state().await?.last_import.and_then(|last| last.newest_line_ms);
         let is_first = file.begin_ms.is_none();
         let after_imported =
             newest_imported_ms.filter(|_| file.was_read_otherwise).map(|newest_ms| newest_ms + MINUTE_MS);
         let first_day = file.lines.first().map(|line| settings.zone().start_ms(settings.zone().day(line.at_ms)));
         let begin_ms = *file.begin_ms.get_or_insert(after_imported.or(first_day).unwrap_or(now_ms).min(now_ms));
-        let outcomes = shop.buying.till.preview(&file).await?;
+        let outcomes = shop.till.preview(&file).await?;
 
         let begin = choices::begin_text(settings.zone(), begin_ms);
         let mut hidden = self.hidden(Some(&file.columns));
@@ -241,7 +241,7 @@ impl Import<'_> {
         let words = texts.desk_till();
         let start = number(&self.values, "start");
         let tally: Tally = serde_json::from_str(self.value("tally")).unwrap_or_default();
-        let result = Box::pin(shop.buying.till.import(file, start, self.desk.who())).await;
+        let result = Box::pin(shop.till.import(file, start, self.desk.who())).await;
         let tally = result.as_ref().map_or(tally, |part| tally.with(&part.outcomes));
         if let Some(next) = result.as_ref().map_or(Some(start), |part| part.next) {
             let mut hidden = self.hidden(Some(&file.columns));
@@ -264,7 +264,7 @@ impl Import<'_> {
 async fn undo(desk: &Desk, batch_ms: u64, values: &Values) -> Result<HttpResponse, Problem> {
     let words = desk.texts.desk_till();
     let [mut done, mut kept, mut all] = ["start", "kept", "all"].map(|name| number(values, name));
-    let result = Box::pin(desk.shop.buying.till.undo_import(batch_ms, done, desk.who())).await;
+    let result = Box::pin(desk.shop.till.undo_import(batch_ms, done, desk.who())).await;
     match result {
         Ok(None) => return till_page(desk, StatusCode::CONFLICT, Notice::refusal(words.not_the_last()).into()).await,
         Ok(Some((part, lines))) => {

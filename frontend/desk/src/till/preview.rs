@@ -4,7 +4,7 @@ use super::wording;
 use domain::calendar::Zone;
 use domain::till::TillLine;
 use domain::{HOUR_MS, MINUTE_MS};
-use shop::buying::till::{LineOutcome, MAX_QUESTIONS, SalesFile, Tally};
+use shop::till::{LineOutcome, MAX_QUESTIONS, SalesFile, Tally};
 use std::collections::BTreeMap;
 use text::Texts;
 

@@ -5,7 +5,7 @@ use super::wording::{self, Customers, MAX_ORDERS};
 use crate::access::Desk;
 use domain::{ItemState, OrderNumber};
 use order_rules::till::{Doubt, Twin, TwinKind};
-use shop::buying::till::{Answer, OpenQuestion};
+use shop::till::{Answer, OpenQuestion};
 use text::{Link, Texts};
 
 pub(super) struct Group {

@@ -24,7 +24,7 @@ pub use import::{ImportPart, LineOutcome, Tally};
 pub use records::{Batch, LastImport, MAX_QUESTIONS, Question, Ticket, TillState};
 pub use undo::UndoPart;
 
-use super::counter::{Counter, HandOverError};
+use crate::buying::counter::{Counter, HandOverError};
 use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};
 use domain::order::{Order, Purchase};
 use domain::sale::{Basket, QuoteLine};
