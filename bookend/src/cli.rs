@@ -130,7 +130,7 @@ enum Command {
     ///
     /// Each sale counts once, however often files overlap. Doubtful lines wait under Till sales at the desk. The exit status is 1 if
     /// rows were left out.
-    TillSales(crate::till_sales::TillSalesArgs),
+    TillSales(crate::till_import::TillImportArgs),
     /// Replace one of the shop's secrets
     #[command(subcommand)]
     Secrets(Secrets),
@@ -343,7 +343,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Store(Store::AcceptLoss) => crate::offsite_copy::accept_loss(&shop).await?,
         Command::Backup(arguments) => crate::back_up::back_up(shop, arguments).await?,
         Command::RecoveryFile { file } => crate::offsite_copy::write_recovery_file(&shop, &file).await?,
-        Command::TillSales(arguments) => return crate::till_sales::import(&shop, &arguments).await,
+        Command::TillSales(arguments) => return crate::till_import::import(&shop, &arguments).await,
         Command::Offsite => crate::offsite_copy::run_job(shop).await?,
         Command::Restore(arguments) => {
             shop.adopt_template()?;

@@ -54,7 +54,7 @@ mod status;
 mod stop;
 mod store;
 mod supervise;
-mod till_sales;
+mod till_import;
 mod update;
 mod wrong_folder;
 

@@ -39,7 +39,7 @@ struct Inner {
     /// Tells the keeper that the index can't be read.
     broken: Notify,
     /// Whether any book has a reduced price.
-    has_sale: AtomicBool,
+    has_promotion: AtomicBool,
 }
 
 /// The state of the index.
@@ -71,11 +71,11 @@ impl Finder {
     pub(crate) fn new() -> Self {
         let turns = Arc::new(Semaphore::new(max_concurrent()));
         let state = watch::Sender::new(State::Opening);
-        Self(Arc::new(Inner { state, turns, broken: Notify::new(), has_sale: AtomicBool::new(false) }))
+        Self(Arc::new(Inner { state, turns, broken: Notify::new(), has_promotion: AtomicBool::new(false) }))
     }
 
-    pub(crate) fn has_sale(&self) -> bool {
-        self.0.has_sale.load(Ordering::Relaxed)
+    pub(crate) fn has_promotion(&self) -> bool {
+        self.0.has_promotion.load(Ordering::Relaxed)
     }
 
     fn set(&self, state: State) {

@@ -11,9 +11,9 @@ mod handover;
 mod imports;
 mod items;
 mod listing;
+mod promotions;
 mod reads;
 mod retirement;
-mod sale_prices;
 mod sales;
 mod search;
 mod supplier_lists;
@@ -105,11 +105,11 @@ fn books() -> Vec<Endpoint> {
         internal(paths::LIST_BOOKS)
             .post(listing::list)
             .example(r#"{"query":"war","filter":"archived","offset":0,"limit":3}"#),
-        internal(paths::SALE_PRICES)
-            .post(sale_prices::set)
+        internal(paths::PROMOTIONS)
+            .post(promotions::set)
             .operator()
             .example(r#"{"changes":[{"item":4294967000,"sale":{"price":8}}],"by":"Ann"}"#),
-        internal(paths::PRIOR_PRICES).post(sale_prices::prior_prices).example(r#"{"books":[1,2]}"#),
+        internal(paths::PRIOR_PRICES).post(promotions::prior_prices).example(r#"{"books":[1,2]}"#),
         internal(paths::ARCHIVE_BOOKS)
             .post(archive::archive)
             .operator()

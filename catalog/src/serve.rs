@@ -163,7 +163,7 @@ fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
             misses_peer: peers.active_peers().iter().any(|peer| peers.fleet.is_absent(&peer.name)),
             titles: Some(totals.titles()),
             search: finder.detail(),
-            has_sale: finder.has_sale(),
+            has_promotion: finder.has_promotion(),
             units_held: Some(totals.units_held()),
             stranded: Some(stranded.latest()),
             overdrawn_cards: Some(totals.overdrawn_cards()).filter(|cards| *cards > 0),

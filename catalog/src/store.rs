@@ -12,8 +12,8 @@ use crate::store::tables::{balances, books, changes, covers, found_by, ids, ledg
 use domain::balance::history::CardHistory;
 use domain::balance::{Balance, BalanceChange, BalanceId};
 use domain::item::TopicCount;
+use domain::promotion::history::PriceChange;
 use domain::sale::{ListedSale, RecordedSale, SoldLine};
-use domain::sale_price::history::PriceChange;
 use domain::{FulfilmentStep, Isbn, ItemId, ItemState, OrderId};
 use journal::{ActorId, Hash, Heads};
 use replica::{Fact, ReadError, Readers, Replica};
@@ -67,8 +67,8 @@ impl Store {
     }
 
     /// Whether the shop has sold anything.
-    pub(crate) async fn has_sales(&self) -> Result<bool, ReadError> {
-        self.0.read(stranded::has_sales).await
+    pub(crate) async fn has_promotions(&self) -> Result<bool, ReadError> {
+        self.0.read(stranded::has_promotions).await
     }
 
     /// The book with this id, with its accounts.

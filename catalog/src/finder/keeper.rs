@@ -237,7 +237,7 @@ impl Keeper {
                 unsaved = 0;
             }
             if changed > 0 || !shown {
-                self.finder.0.has_sale.store(!index.ids_of(&Group::Reduced)?.is_empty(), Ordering::Relaxed);
+                self.finder.0.has_promotion.store(!index.ids_of(&Group::Reduced)?.is_empty(), Ordering::Relaxed);
             }
             if !shown {
                 // The index becomes ready only now, because after a crash it has to catch up first.

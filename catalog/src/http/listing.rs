@@ -35,7 +35,7 @@ pub(super) async fn list(
     let BookListRequest { query, filter, offset, limit, .. } = request;
     let is_from_index = match filter {
         BookFilter::OnSale => !query.is_empty() || sort.is_some(),
-        BookFilter::SoldOut | BookFilter::SalePrices => true,
+        BookFilter::SoldOut | BookFilter::Promotions => true,
         BookFilter::Archived => false,
     };
     let available = (filter == BookFilter::SoldOut).then_some(false);
@@ -51,7 +51,7 @@ pub(super) async fn list(
     search.query.skip_descriptions();
     let in_sale = IndexRequest { groups: vec![Group::OpenSale], filters: search::Filters::default(), ..search.clone() };
     let sale_prices = app.finder.page(in_sale.clone(), 0, 0).await.ok().map(|hits| hits.total);
-    let (hits, states) = if filter == BookFilter::SalePrices {
+    let (hits, states) = if filter == BookFilter::Promotions {
         let hits = app.finder.page(in_sale, offset as usize, limit as usize).await.map_err(Refusal)?;
         (app.finder.page(search, 0, 0).await.ok(), states_in_order(&app, &hits.ids).await?)
     } else if is_from_index {

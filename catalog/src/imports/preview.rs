@@ -188,7 +188,7 @@ impl PreviewBuilder {
             Question::AuthorColumn(_)
             | Question::MissingQuantities(_)
             | Question::ZeroPrices(_)
-            | Question::Sales(_) => false,
+            | Question::Promotions(_) => false,
             Question::PriceColumn { .. }
             | Question::Vocabulary { .. }
             | Question::SilentList(_)

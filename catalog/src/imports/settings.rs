@@ -55,12 +55,12 @@ impl SettingsSource {
         supplier: Option<&str>,
     ) -> Result<Preparation, Message> {
         let settings = self.read().await;
-        let sale_rules = settings.as_ref().and_then(|settings| settings.sale_rules.clone());
-        if reading.answers.imports_sales == Some(true) && sale_rules.is_none() {
+        let promotion_rules = settings.as_ref().and_then(|settings| settings.promotion_rules.clone());
+        if reading.answers.imports_sales == Some(true) && promotion_rules.is_none() {
             return Err(Message::text("sales can't be imported while no frontend is responding; start the shop first"));
         }
         let reading = ReadOptions {
-            sale_rules,
+            promotion_rules,
             now_ms: serve::clock::now_ms(),
             tax_rates: settings.as_ref().map(|settings| settings.tax_rates.clone()),
             shop_country: settings.as_ref().and_then(|settings| settings.country.clone()),

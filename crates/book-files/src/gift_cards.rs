@@ -1,6 +1,6 @@
 //! Reads a list of gift cards from another system: their codes, what is left on them, and when they expire.
 
-use crate::sales_file::{DateEvidence, amount, date_evidence, read_day_cell};
+use crate::till_file::{DateEvidence, amount, date_evidence, read_day_cell};
 use crate::values::currency;
 use crate::{ColumnNames, TableRow};
 use domain::calendar::Date;

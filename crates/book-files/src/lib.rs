@@ -2,7 +2,7 @@
 //!
 //! [`open`] returns the [`Books`] of a file: `source` unpacks and decodes it, `table` and `onix` read its books, and `values` their
 //! fields. [`ExportWriter`] writes a shop's books for spreadsheets, and [`Writer`] those of a [`BookGenerator`]. [`read_table`]
-//! reads tables that are not about books, and [`sales_file`] those of a till. This crate knows no store, server or tier.
+//! reads tables that are not about books, and [`till_file`] those of a till. This crate knows no store, server or tier.
 
 #![expect(clippy::result_large_err, reason = "a message is smaller than the book in whose place it is returned")]
 
@@ -22,9 +22,9 @@ mod options;
 mod pictures;
 mod plain_table;
 mod reader;
-pub mod sales_file;
 mod source;
 mod table;
+pub mod till_file;
 mod values;
 mod writer;
 

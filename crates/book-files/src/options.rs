@@ -3,7 +3,7 @@
 use crate::Mapping;
 use domain::message::{Message, ValueError};
 use domain::money::currency_code;
-use domain::sale_price::SaleRules;
+use domain::promotion::PromotionRules;
 use domain::tax::{TaxClass, TaxRate};
 use domain::{Money, Published};
 use encoding_rs::Encoding;
@@ -36,7 +36,7 @@ pub struct ReadOptions {
     /// The rate of each tax class of the shop; `None` if they could not be read.
     pub tax_rates: Option<BTreeMap<TaxClass, TaxRate>>,
     /// `None` if the shop's settings could not be read.
-    pub sale_rules: Option<SaleRules>,
+    pub promotion_rules: Option<PromotionRules>,
     /// The time by which a sale has begun or ended, in Unix milliseconds.
     pub now_ms: u64,
     pub answers: Answers,

@@ -13,8 +13,8 @@ mod list_dates;
 mod names;
 mod prices;
 mod products;
+mod promotions;
 mod row;
-mod sales;
 mod systems;
 mod tax;
 mod write;
@@ -31,7 +31,7 @@ use super::values::{self, DateOrder};
 use super::{BadRow, FiledBook, Found, Position, ReadOptions};
 use crate::availability::without_offer;
 use crate::bad_row::io_message;
-use crate::sales_file;
+use crate::till_file;
 use authors::AuthorColumns;
 use converter::{Converted, Converter, PendingRow};
 use delimited::{Broken, Delimited};
@@ -43,8 +43,8 @@ use header::Header;
 use list_columns::ListColumns;
 use prices::PriceColumns;
 use products::Products;
+use promotions::PromotionColumns;
 use row::{Layout, LazyOrder};
-use sales::SaleColumns;
 use std::collections::VecDeque;
 use std::io::{BufRead, Chain, Cursor, Read};
 use std::sync::Arc;
@@ -97,7 +97,7 @@ pub(super) struct Table {
     stray_line: Option<u64>,
     products: Products,
     authors: AuthorColumns,
-    sales: SaleColumns,
+    promotions: PromotionColumns,
     dropped: DroppedColumns,
     taxes: TaxColumns,
     prices: PriceColumns,
@@ -162,7 +162,7 @@ impl Opened {
     /// hides its products are left out, because they can't be changed.
     pub(super) fn columns(mut self, reading: &ReadOptions) -> Vec<FileColumn> {
         let names = self.header.names();
-        if sales_file::lists_sales(&names) {
+        if till_file::is_from_till(&names) {
             return Vec::new();
         }
         let availability = names::availability_place(&names).filter(|_| reading.is_supplier_list);
@@ -203,7 +203,7 @@ impl Table {
         let Opened { header, mut rows } = opened;
         let names = header.names();
         // Its quantities would be taken for the copies in stock.
-        if sales_file::lists_sales(&names) {
+        if till_file::is_from_till(&names) {
             return Err(BadRow::of_file(FileError::TillSales.into()));
         }
         let find_columns = || {
@@ -231,7 +231,7 @@ impl Table {
             stray_line: None,
             products: Products::default(),
             authors,
-            sales: SaleColumns::new(reading),
+            promotions: PromotionColumns::new(reading),
             dropped,
             taxes,
             prices,
@@ -263,7 +263,7 @@ impl Table {
     }
 
     pub(super) fn optional_questions(&self) -> Vec<Question> {
-        self.authors.question().into_iter().chain(self.sales.question()).collect()
+        self.authors.question().into_iter().chain(self.promotions.question()).collect()
     }
 
     /// The system whose export it is, by its name in a mapping.
@@ -315,7 +315,7 @@ impl Table {
             }
             lost.extend(self.prices.take_later_price(row, &self.layout.columns, book));
             self.taxes.classify(book, row);
-            let sale_remark = self.sales.read(row, &self.layout, book);
+            let sale_remark = self.promotions.read(row, &self.layout, book);
             lost.extend(sale_remark.map(|remark| (self.column("price"), remark.into())));
             self.authors.watch(row, book);
             lost.retain(|(field, _)| book.fields.tax_class.is_none() || *field != self.column("tax_class"));

@@ -17,7 +17,7 @@ pub enum Tier {
     /// Books and stock.
     Catalog,
     Order,
-    /// Carts, lists and accounts. It is optional.
+    /// Carts and lists, and the shop's own records: settings, staff, accounts and discount codes.
     Cart,
 }
 

@@ -74,7 +74,7 @@ macro_rules! with_book_fields {
             illustrator: String => Illustrator,
             /// A number such as `9`, or words such as `Revised edition`; empty if unknown.
             edition: String => Edition,
-            sale: Option<$crate::sale_price::SalePrice> => SalePrice,
+            sale: Option<$crate::promotion::Promotion> => Promotion,
             /// Whether it is exempt from fixed book prices, like a remainder or a foreign title.
             unfixed_price: bool => UnfixedPrice,
             /// Whether it sells from its stock alone, also before its first day of sale.
@@ -135,7 +135,8 @@ pub enum BookField {
     Condition,
     Expected,
     OnSale,
-    SalePrice,
+    #[serde(rename = "sale_price")]
+    Promotion,
     UnfixedPrice,
     StockOnly,
 }
@@ -174,7 +175,7 @@ impl BookField {
             Self::Translator => "translator",
             Self::Illustrator => "illustrator",
             Self::Edition => "edition",
-            Self::SalePrice => "sale_price",
+            Self::Promotion => "sale_price",
             Self::UnfixedPrice => "unfixed_price",
             Self::StockOnly => "stock_only",
         }
@@ -214,7 +215,7 @@ impl BookField {
             | Self::Condition
             | Self::Expected
             | Self::OnSale
-            | Self::SalePrice
+            | Self::Promotion
             | Self::UnfixedPrice
             | Self::StockOnly => None,
         }

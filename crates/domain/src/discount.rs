@@ -15,14 +15,15 @@ use unicode_normalization::UnicodeNormalization as _;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RegularPrice {
-    BeforeSale(Money),
+    #[serde(rename = "before-sale")]
+    BeforePromotion(Money),
     BeforeDiscount(Money),
 }
 
 impl RegularPrice {
     pub const fn price(self) -> Money {
         match self {
-            Self::BeforeSale(price) | Self::BeforeDiscount(price) => price,
+            Self::BeforePromotion(price) | Self::BeforeDiscount(price) => price,
         }
     }
 }

@@ -45,9 +45,9 @@ pub mod online_payment;
 pub mod order;
 pub mod people;
 pub mod problem;
+pub mod promotion;
 pub mod range;
 pub mod sale;
-pub mod sale_price;
 #[cfg(feature = "openapi")]
 pub mod schema;
 pub mod shelf;

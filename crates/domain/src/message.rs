@@ -94,9 +94,9 @@ impl Message {
     }
 
     /// Whether an import of books has stopped because the file lists a till's sales.
-    pub fn is_about_till_sales(&self) -> bool {
+    pub fn is_about_till_file(&self) -> bool {
         match self {
-            Self::NothingImported(reason) | Self::ReadingStopped(reason, _) => reason.is_about_till_sales(),
+            Self::NothingImported(reason) | Self::ReadingStopped(reason, _) => reason.is_about_till_file(),
             other => *other == Self::File(FileError::TillSales),
         }
     }

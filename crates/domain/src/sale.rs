@@ -97,7 +97,7 @@ impl SoldLine {
             quantity,
             cost: book.price_at(now_ms),
             condition: book.condition.value,
-            regular: book.running_sale(now_ms).map(|_| RegularPrice::BeforeSale(book.cost.value)),
+            regular: book.running_promotion(now_ms).map(|_| RegularPrice::BeforePromotion(book.cost.value)),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 mod delivery;
 mod discount;
-mod sale;
+mod promotion;
 mod tax_in_prices;
 mod tax_rates;
 mod zip_rates;
@@ -10,7 +10,7 @@ mod zip_rates;
 pub use delivery::{Contents, DeliveryRate, DeliveryRates, Destination, NoDelivery, RateLimit, Shipment};
 pub use discount::{Article, Benefit, Discount, DiscountCode, DiscountRules, Inapplicable, Scope};
 pub use domain::sale::QuoteLine;
-pub use sale::{Markdown, SaleDecision, SaleTerms};
+pub use promotion::{Markdown, PromotionDecision, PromotionTerms};
 pub use tax_in_prices::TaxInPrices;
 pub use tax_rates::{RateLine, Start, Supply, TaxRates, is_distance_sale, is_in_eu};
 pub use zip_rates::{ZipArea, ZipRates};

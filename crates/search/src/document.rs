@@ -64,7 +64,7 @@ pub enum SaleState {
 
 impl SaleState {
     pub fn new(book: &ItemState, now_ms: u64) -> Self {
-        match (book.struck_price(now_ms), book.open_sale(now_ms)) {
+        match (book.struck_price(now_ms), book.open_promotion(now_ms)) {
             (Some(_), _) => Self::Reduced,
             (None, Some(_)) => Self::Open,
             (None, None) => Self::None,

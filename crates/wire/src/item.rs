@@ -95,7 +95,8 @@ pub enum BookFilter {
     /// Those of them without a copy for sale.
     SoldOut,
     /// Those of them with a sale that runs or is planned.
-    SalePrices,
+    #[serde(rename = "sale-prices")]
+    Promotions,
     Archived,
 }
 
@@ -153,7 +154,7 @@ impl BookListPage {
         match filter {
             BookFilter::OnSale => Some(self.on_sale),
             BookFilter::SoldOut => self.sold_out,
-            BookFilter::SalePrices => self.sale_prices,
+            BookFilter::Promotions => self.sale_prices,
             BookFilter::Archived => Some(self.archived),
         }
     }

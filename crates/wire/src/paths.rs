@@ -51,9 +51,9 @@ pub const LAST_ID: &str = "/internal/ids/last";
 pub const LIST_BOOKS: &str = "/internal/books/list";
 /// Takes an [`ArchiveRequest`](crate::item::ArchiveRequest), and returns the books that it has changed.
 pub const ARCHIVE_BOOKS: &str = "/internal/books/archive";
-/// Takes a [`SaleRequest`](crate::sale_price::SaleRequest), and returns the new states of its books.
-pub const SALE_PRICES: &str = "/internal/books/sale-prices";
-/// Takes a [`PriorPriceRequest`](crate::sale_price::PriorPriceRequest), and returns a price for each known book.
+/// Takes a [`PromotionRequest`](crate::promotion::PromotionRequest), and returns the new states of its books.
+pub const PROMOTIONS: &str = "/internal/books/sale-prices";
+/// Takes a [`PriorPriceRequest`](crate::promotion::PriorPriceRequest), and returns a price for each known book.
 pub const PRIOR_PRICES: &str = "/internal/books/prior-prices";
 /// Returns the [`SampleCounts`](crate::item::SampleCounts).
 pub const SAMPLES: &str = "/internal/books/samples";

@@ -49,7 +49,7 @@ pub struct CatalogDetail {
     pub search: String,
     /// Whether any book has a reduced price.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub has_sale: bool,
+    pub has_promotion: bool,
     /// Number of units that it may sell alone.
     pub units_held: Option<u64>,
     /// Whether a peer does not respond to it, and no catalog stands in for that peer.
@@ -73,9 +73,9 @@ impl CatalogDetail {
         Self::deserialize(detail).unwrap_or_default()
     }
 
-    /// Reads [`Self::has_sale`] alone, which every page needs.
+    /// Reads [`Self::has_promotion`] alone, which every page needs.
     pub fn reports_sale(detail: &Value) -> bool {
-        detail.get("has_sale") == Some(&Value::Bool(true))
+        detail.get("has_promotion") == Some(&Value::Bool(true))
     }
 
     /// Reads whether some copies are out of the catalog's reach, which every cart needs.

@@ -2,7 +2,7 @@
 
 mod bodies;
 
-pub(crate) use bodies::{AddedBook, BookDetails, DeskBook, DeskBooks, DeskSale, NewDeskBook};
+pub(crate) use bodies::{AddedBook, BookDetails, DeskBook, DeskBooks, DeskPromotion, NewDeskBook};
 
 use super::counter::read_isbn;
 use super::docs::{ISBN, choice, managing, text};

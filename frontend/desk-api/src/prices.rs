@@ -7,9 +7,9 @@ use super::order::not_allowed;
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use domain::money::{check_price, smallest_coin};
-use domain::sale_price::{Days, SalePrice};
+use domain::promotion::{Days, Promotion};
 use domain::{ItemState, Money, OperatorName, Problem, ProblemKind};
-use pricing::{Markdown, SaleDecision, SaleTerms};
+use pricing::{Markdown, PromotionDecision, PromotionTerms};
 use serde::Deserialize;
 use serde_json::json;
 use serve::Refusal;
@@ -19,7 +19,7 @@ use shop::Shop;
 use utoipa::ToSchema;
 use web::bearer::ManagerToken;
 use web::openapi::{Described, json_body_of};
-use wire::sale_price::SaleChange;
+use wire::promotion::PromotionChange;
 
 const TENFOLD: &str = "The new price is ten times the old one, or a tenth of it. If that is right, send allow_jump.";
 
@@ -31,11 +31,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .described(describe_price)
             .example(r#"{"price_cents":875}"#),
         at("/desk/books/{item}/sale")
-            .put(set_sale)
+            .put(set_promotion)
             .operator()
-            .described(describe_sale)
+            .described(describe_promotion)
             .example(r#"{"percent":20}"#)
-            .delete(end_sale)
+            .delete(end_promotion)
             .operator()
             .described(describe_end),
     ]
@@ -57,7 +57,8 @@ pub(crate) struct NewPrice {
 /// A request to reduce a book, with exactly one of `price_cents` and `percent`.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct NewSale {
+#[schema(as = NewSale)]
+pub(crate) struct NewPromotion {
     /// The price during the sale, in cents.
     #[serde(default, deserialize_with = "whole_or_null")]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
@@ -94,8 +95,8 @@ async fn set_price(
     respond_with(&shop, shop.stock.inventory.set_price(book.id, price, &by).await?).await
 }
 
-impl NewSale {
-    async fn terms(&self, shop: &Shop) -> Result<SaleTerms, Problem> {
+impl NewPromotion {
+    async fn terms(&self, shop: &Shop) -> Result<PromotionTerms, Problem> {
         let settings = shop.settings.loaded().await?;
         let markdown = match (self.price_cents, self.percent.map(u8::try_from)) {
             (Some(cents @ 1..), None) => Markdown::Price(price(shop, "price_cents", cents)?),
@@ -112,50 +113,50 @@ impl NewSale {
         if days.last.is_some_and(|last| last < settings.today() || days.first.is_some_and(|first| last < first)) {
             return Err(Problem::invalid("last_day", "last_day must not be before today, or before first_day."));
         }
-        Ok(SaleTerms { markdown, days, rules: settings.sale_rules(), unit: smallest_coin(&shop.currency) })
+        Ok(PromotionTerms { markdown, days, rules: settings.promotion_rules(), unit: smallest_coin(&shop.currency) })
     }
 }
 
-async fn set_sale(
+async fn set_promotion(
     ManagerToken(by): ManagerToken,
     shop: Data<Shop>,
     item: Path<String>,
-    Json(body): Json<NewSale>,
+    Json(body): Json<NewPromotion>,
 ) -> Result<HttpResponse, Refusal> {
     let terms = body.terms(&shop).await?;
     let book = load(&shop, &item).await?;
-    let sale = match shop.stock.inventory.plan_sale(std::slice::from_ref(&book), &terms).await?.pop() {
-        Some(SaleDecision::Sale(sale) | SaleDecision::CappedSale(sale)) => sale,
-        Some(SaleDecision::FixedPrice(lowest)) => {
+    let sale = match shop.stock.inventory.plan_promotion(std::slice::from_ref(&book), &terms).await?.pop() {
+        Some(PromotionDecision::Reduced(sale) | PromotionDecision::Capped(sale)) => sale,
+        Some(PromotionDecision::FixedPrice(lowest)) => {
             let detail = format!(
                 "This book has a fixed price in the shop's country, and must cost at least {} cents.",
                 lowest.cents()
             );
             return Err(not_allowed(&detail).into());
         }
-        Some(SaleDecision::NoSaving) | None => {
+        Some(PromotionDecision::NoSaving) | None => {
             return Err(not_allowed("The sale price must be below the regular price.").into());
         }
     };
-    save_sale(&shop, book, Some(sale), &by).await
+    save_promotion(&shop, book, Some(sale), &by).await
 }
 
-async fn end_sale(
+async fn end_promotion(
     ManagerToken(by): ManagerToken,
     shop: Data<Shop>,
     item: Path<String>,
 ) -> Result<HttpResponse, Refusal> {
-    save_sale(&shop, load(&shop, &item).await?, None, &by).await
+    save_promotion(&shop, load(&shop, &item).await?, None, &by).await
 }
 
-async fn save_sale(
+async fn save_promotion(
     shop: &Shop,
     book: ItemState,
-    sale: Option<SalePrice>,
+    promotion: Option<Promotion>,
     by: &OperatorName,
 ) -> Result<HttpResponse, Refusal> {
-    let change = SaleChange { item: book.id, sale, unfixed_price: None };
-    respond_with(shop, shop.stock.inventory.set_sales(vec![change], by).await?.pop().unwrap_or(book)).await
+    let change = PromotionChange { item: book.id, promotion, unfixed_price: None };
+    respond_with(shop, shop.stock.inventory.set_promotions(vec![change], by).await?.pop().unwrap_or(book)).await
 }
 
 fn describe_price() -> Described {
@@ -164,14 +165,14 @@ fn describe_price() -> Described {
         .refuses(&[(409, ProblemKind::PriceJump, TENFOLD)])
 }
 
-fn describe_sale() -> Described {
+fn describe_promotion() -> Described {
     about_book(
         "deskSetSale",
         "Give a book a sale price",
         "It replaces the book's running or planned sale. Where book prices are fixed, a percentage is lowered to what is allowed, \
          and a price that is too low is rejected.",
     )
-    .takes_body(json_body_of::<NewSale>(&json!({"percent": 20, "last_day": "2099-01-31"}), "The sale."))
+    .takes_body(json_body_of::<NewPromotion>(&json!({"percent": 20, "last_day": "2099-01-31"}), "The sale."))
     .refuses(&[(409, ProblemKind::StepNotAllowed, "The sale price must be below the regular price.")])
 }
 

@@ -6,7 +6,7 @@ use super::respond;
 use ::text::ENGLISH;
 use actix_web::HttpResponse;
 use actix_web::web::{Bytes, Data, block};
-use book_files::sales_file::{DateOrder, SalesColumns, SalesTable, parse_moment};
+use book_files::till_file::{DateOrder, TillColumns, TillTable, parse_moment};
 use desk::till::{MAX_FILE_BYTES, wording};
 use domain::calendar::Zone;
 use domain::till::TillLine;
@@ -98,7 +98,7 @@ pub(crate) struct TillBadRow {
 impl TillQuery {
     fn choices(self, zone: &Zone) -> Result<FileChoices, Problem> {
         let Self { from, dates, receipt, date, time, barcode, sku, name, quantity, price, total, .. } = self;
-        let columns = SalesColumns { receipt, date, time, barcode, sku, name, quantity, price, total };
+        let columns = TillColumns { receipt, date, time, barcode, sku, name, quantity, price, total };
         let read = |text: String| {
             let detail =
                 "from must be a time in the shop's time zone, such as 2026-11-02T09:00, and not in the future.";
@@ -111,7 +111,7 @@ impl TillQuery {
     }
 }
 
-fn unclear(table: &SalesTable, unclear: Unclear) -> Problem {
+fn unclear(table: &TillTable, unclear: Unclear) -> Problem {
     match unclear {
         Unclear::Columns => {
             let names = table.samples().map(|(name, _)| format!("{name:.40}")).take(60).collect::<Vec<_>>().join(", ");
@@ -153,7 +153,7 @@ async fn import(
     let start =
         query.cursor.as_deref().filter(|_| !is_preview).map_or(Ok(0), str::parse).map_err(|_| wrong_cursor())?;
     let choices = query.choices(&zone)?;
-    let table = block(move || SalesTable::read(&body).map_err(|error| wording::table_error(ENGLISH, &error))).await;
+    let table = block(move || TillTable::read(&body).map_err(|error| wording::table_error(ENGLISH, &error))).await;
     let table =
         table.unwrap_or_else(|error| Err(error.to_string())).map_err(|detail| Problem::invalid("file", detail))?;
     let file = till.read(&table, choices).await?.map_err(|what| unclear(&table, what))?;

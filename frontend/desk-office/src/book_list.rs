@@ -1,7 +1,7 @@
 //! `/desk/books`: lists and finds books. A scanned ISBN, the shop's own number or an id opens its book at once.
 
 use crate::books::archive::{Action, format_ids, parse_ids};
-use crate::sales::rows::SaleWords;
+use crate::promotions::rows::PromotionWords;
 use actix_web::http::StatusCode;
 use askama::Template;
 use desk::access::{Desk, Seller};
@@ -81,7 +81,7 @@ struct Row {
     topic: String,
     shelf: String,
     price: String,
-    sale: Option<SaleWords>,
+    promotion: Option<PromotionWords>,
     count: u64,
 }
 
@@ -124,7 +124,7 @@ impl ListView {
         match self.show {
             BookFilter::OnSale => "on-sale",
             BookFilter::SoldOut => "sold-out",
-            BookFilter::SalePrices => "sale-prices",
+            BookFilter::Promotions => "sale-prices",
             BookFilter::Archived => "archived",
         }
     }
@@ -173,7 +173,7 @@ impl ListView {
         let filters = [
             (BookFilter::OnSale, texts.desk_books().on_sale()),
             (BookFilter::SoldOut, texts.desk_books().sold_out()),
-            (BookFilter::SalePrices, texts.desk_discounts().sale_prices()),
+            (BookFilter::Promotions, texts.desk_discounts().sale_prices()),
             (BookFilter::Archived, texts.desk_books().archived()),
         ];
         filters.map(link).into()
@@ -224,7 +224,7 @@ impl Row {
             topic: text::desk_topic(&state.topic.value).to_owned(),
             shelf: state.shelf().to_owned(),
             price: desk.texts.money(state.cost.value.cents().into(), &desk.shop.currency),
-            sale: SaleWords::from_book(desk, state),
+            promotion: PromotionWords::from_book(desk, state),
             count: state.count(),
         }
     }
@@ -267,7 +267,7 @@ pub(crate) async fn render(
     }
     let labels = texts.desk_books();
     let (action, action_label) = match view.show {
-        BookFilter::OnSale | BookFilter::SoldOut | BookFilter::SalePrices => (Action::Archive, labels.archive()),
+        BookFilter::OnSale | BookFilter::SoldOut | BookFilter::Promotions => (Action::Archive, labels.archive()),
         BookFilter::Archived => (Action::BringBack, labels.bring_back()),
     };
     let books = parse_ids(&books);
@@ -285,7 +285,7 @@ pub(crate) async fn render(
             _ if !view.q.trim().is_empty() || !view.shelf.trim().is_empty() => labels.no_books(),
             BookFilter::OnSale => labels.no_books_yet(),
             BookFilter::SoldOut => labels.none_sold_out(),
-            BookFilter::SalePrices => texts.desk_discounts().no_sale_prices(),
+            BookFilter::Promotions => texts.desk_discounts().no_sale_prices(),
             BookFilter::Archived => labels.none_archived(),
         },
         action,

@@ -10,7 +10,7 @@ pub(crate) mod samples;
 pub(crate) use refusal::refusal;
 
 use crate::book_price::{format_price, missing_rate, tax_class_name};
-use crate::sales::rows::SaleWords;
+use crate::promotions::rows::PromotionWords;
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
 use askama::Template;
@@ -41,7 +41,7 @@ struct BookPage {
     /// Its other fields.
     details: Vec<Fact>,
     price: String,
-    sale: Option<SaleWords>,
+    promotion: Option<PromotionWords>,
     tax_class: String,
     /// The warning that this class has no rate.
     missing_rate: Option<String>,
@@ -295,7 +295,7 @@ async fn render(
             cents,
             price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
             price: texts.money(cents.into(), &shop.currency),
-            sale: SaleWords::from_book(desk, state),
+            promotion: PromotionWords::from_book(desk, state),
             price_typed: sent(ChangedValue::Price)
                 .unwrap_or_else(|| format_price(texts, &shop.currency, state.cost.value)),
             tax_class: tax_class_name(texts, &state.tax_class.value),

@@ -209,7 +209,7 @@ fn legal_notes(settings: &ShopSettings, texts: Texts, currency: &str) -> Vec<Str
             .0
             .map(|cap| if cap == 0 { words.no_discount_on_new_books().into() } else { words.capped_on_new_books(cap) }),
         (!rules.allows_free_delivery_of_books()).then(|| words.no_free_delivery_of_books().into()),
-        settings.sale_rules().needs_prior_price.then(|| words.public_codes().into()),
+        settings.promotion_rules().needs_prior_price.then(|| words.public_codes().into()),
     ];
     notes.into_iter().flatten().collect()
 }

@@ -1,7 +1,7 @@
 //! The first and the last day of a sale or a discount code, as a form has them. This module does no I/O.
 
 use domain::calendar::{Date, parse_day};
-use domain::sale_price::Days;
+use domain::promotion::Days;
 use text::Texts;
 use web::field::{Control, Field};
 use web::form_error::Error;

@@ -3,7 +3,7 @@
 use crate::{Setting, ShopSettings};
 use domain::customer::Country;
 use domain::money::smallest_coin;
-use domain::sale_price::{DiscountCap, SaleRules};
+use domain::promotion::{DiscountCap, PromotionRules};
 use pricing::{DiscountRules, is_in_eu};
 
 /// The values of [`Setting::FixedPrices`]: no cap, or the highest discount in percent.
@@ -29,9 +29,9 @@ impl ShopSettings {
         }
     }
 
-    pub fn sale_rules(&self) -> SaleRules {
+    pub fn promotion_rules(&self) -> PromotionRules {
         let needs_prior_price = self.country().is_some_and(|home| is_in_eu(home) || EEA.contains(&home.as_str()));
-        SaleRules { zone: self.zone().clone(), cap: self.discount_cap(), needs_prior_price }
+        PromotionRules { zone: self.zone().clone(), cap: self.discount_cap(), needs_prior_price }
     }
 
     pub fn discount_rules(&self, currency: &str) -> DiscountRules {

@@ -1,6 +1,6 @@
 //! [`Till`]: imports the sales of the shop's till, so that staff need not scan them a second time.
 //!
-//! 1. `files` reads a file, with the columns that staff chose for such a file before. `book_files::sales_file` gives each line a key
+//! 1. `files` reads a file, with the columns that staff chose for such a file before. `book_files::till_file` gives each line a key
 //!    that is the same in every file.
 //! 2. `facts` loads what the shop knows of the lines and their books, and `order_rules::till` judges each line.
 //! 3. `import` sells the clear lines, each as a counter sale of its own. The doubtful ones become questions.
@@ -19,7 +19,7 @@ mod records;
 mod undo;
 
 pub use answers::{Answer, AnswerOutcome, OpenQuestion};
-pub use files::{FileChoices, SalesFile, Unclear};
+pub use files::{FileChoices, TillFile, Unclear};
 pub use import::{ImportPart, LineOutcome, Tally};
 pub use records::{Batch, LastImport, MAX_QUESTIONS, Question, Ticket, TillState};
 pub use undo::UndoPart;

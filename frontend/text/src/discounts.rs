@@ -2,7 +2,7 @@
 
 use crate::Texts;
 use domain::discount::{DiscountName, DiscountReason};
-use domain::sale_price::Days;
+use domain::promotion::Days;
 use pricing::Benefit;
 
 impl Texts {

@@ -25,7 +25,7 @@ impl Texts {
             BookField::Translator => words.translator(),
             BookField::Illustrator => words.illustrator(),
             BookField::Edition => words.edition(),
-            BookField::SalePrice => self.desk_discounts().sale_price(),
+            BookField::Promotion => self.desk_discounts().sale_price(),
             BookField::UnfixedPrice => self.desk_discounts().unfixed_price(),
             BookField::StockOnly => self.desk_discounts().stock_only(),
             BookField::Price => words.price(),

@@ -34,7 +34,7 @@ pub struct Frame {
     /// Whether the menu leads to topics, or else to all books.
     pub has_topics: bool,
     /// Whether the menu leads to the books on sale.
-    pub has_sale: bool,
+    pub has_promotion: bool,
     /// The title of the browser window.
     pub title: String,
     /// The text in the search box.
@@ -69,10 +69,10 @@ impl Frame {
         let services = request.app_data::<Data<Shop>>();
         let shop = services.map(|shop| shop.settings.current()).unwrap_or_default();
         let has_topics = !services.is_some_and(|shop| shop.books.browse.has_no_topics());
-        let has_sale = services.is_some_and(|shop| shop.books.browse.has_sale());
+        let has_promotion = services.is_some_and(|shop| shop.books.browse.has_promotion());
         let site = services.map(|shop| shop.pages.current()).unwrap_or_default();
         let title = format!("{what} · {}", shop.name());
-        Self { texts: visitor::texts(request), here, shop, site, has_topics, has_sale, ..Self::new(title) }
+        Self { texts: visitor::texts(request), here, shop, site, has_topics, has_promotion, ..Self::new(title) }
     }
 
     /// Returns the frame of a page that is only in English, with this window title.
@@ -83,7 +83,7 @@ impl Frame {
             site: Arc::default(),
             here: String::new(),
             has_topics: true,
-            has_sale: false,
+            has_promotion: false,
             title: title.into(),
             query: String::new(),
             listed: true,

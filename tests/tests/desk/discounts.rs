@@ -2,7 +2,7 @@
 
 mod codes;
 mod money;
-mod sales;
+mod promotions;
 
 use crate::small_shop;
 use tests::Customer;

@@ -165,7 +165,9 @@ pub(super) fn describe(question: &Question) -> String {
         }
         Question::MissingQuantities(books) => ReadingNote::WithoutQuantity(*books).to_string(),
         Question::ZeroPrices(rows) => ReadingNote::FreeBooks(rows.number).to_string(),
-        Question::Sales(books) => format!("Books on sale in this file: {books}. To import their sales, add --sales."),
+        Question::Promotions(books) => {
+            format!("Books on sale in this file: {books}. To import their sales, add --sales.")
+        }
         Question::MissedChanges => {
             "The supplier's last file is over a week old. Import its whole list, or every update since then in \
              order. If this is the first of those updates, add --allow-gap."

@@ -2,7 +2,7 @@
 
 use super::{books, ledger};
 use domain::change::ChangePlace;
-use domain::sale_price::history::{Former, PriceChange};
+use domain::promotion::history::{Former, PriceChange};
 use domain::{ItemId, ItemState, OrderId, OrderNumber};
 use journal::ActorId;
 use sql::{Data, Row, all, each, parsed, read_json, signed};

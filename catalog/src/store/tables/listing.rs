@@ -65,12 +65,12 @@ pub(crate) fn sorted(from: &dyn Data, request: &BookListRequest) -> sql::Result<
             page.on_sale += u64::from(!book.is_archived());
             page.archived += u64::from(book.is_archived());
             sold_out += u64::from(is_sold_out);
-            let has_sale = !book.is_archived() && book.open_sale(now_ms).is_some();
-            sale_prices += u64::from(has_sale);
+            let has_promotion = !book.is_archived() && book.open_promotion(now_ms).is_some();
+            sale_prices += u64::from(has_promotion);
             let is_listed = match request.filter {
                 BookFilter::OnSale => !book.is_archived(),
                 BookFilter::SoldOut => is_sold_out,
-                BookFilter::SalePrices => has_sale,
+                BookFilter::Promotions => has_promotion,
                 BookFilter::Archived => book.is_archived(),
             };
             keys.extend(is_listed.then(|| (sort_key(&book, request.sort, now_ms), book.id)));

@@ -5,7 +5,7 @@
 //! - `option`, `variant`, `is_option_shown`: the name and the value of an attribute; see `attributes.rs`.
 //! - `system_id`: the system's id of the row.
 //! - `status`, `is_archived`: whether customers could buy it.
-//! - `sale_price`, `regular_price`, `sale_from`, `sale_until`: a sale; see `sales.rs`.
+//! - `sale_price`, `regular_price`, `sale_from`, `sale_until`: a sale; see `promotions.rs`.
 //! - `slug`: the last part of its web address. Shopify's `product` is that too.
 //! - `is_physical`, `weight`: whether it is posted.
 //! - `tracker`, `in_stock`: whether the system has counted its copies, and whether it had any.

@@ -38,7 +38,8 @@ pub enum Question {
     /// These rows add books with a price of zero. Only the desk asks; a command warns.
     ZeroPrices(Excerpt<Message>),
     /// The export of a shop has this many books on sale. Only the desk asks; a command warns.
-    Sales(u64),
+    #[serde(rename = "sales")]
+    Promotions(u64),
 }
 
 impl Question {
@@ -151,7 +152,7 @@ pub struct Answers {
     /// The answer to [`Question::ZeroPrices`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub skip_free: Option<bool>,
-    /// The answer to [`Question::Sales`].
+    /// The answer to [`Question::Promotions`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub imports_sales: Option<bool>,
 }

@@ -1,7 +1,7 @@
 //! The settings that an import needs. Only frontends know them.
 
 use super::Answers;
-use domain::sale_price::SaleRules;
+use domain::promotion::PromotionRules;
 use domain::tax::{TaxClass, TaxRate};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ pub struct ImportSettings {
     pub suppliers: Vec<SupplierSettings>,
     /// `None` from a frontend of an earlier release.
     #[serde(default)]
-    pub sale_rules: Option<SaleRules>,
+    pub promotion_rules: Option<PromotionRules>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

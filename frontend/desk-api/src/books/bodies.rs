@@ -25,7 +25,7 @@ pub(crate) struct DeskBook {
     /// What a copy costs now, in cents.
     current_price_cents: u32,
     /// The sale that is running or planned; `null` if there is none.
-    sale: Option<DeskSale>,
+    sale: Option<DeskPromotion>,
     /// The copies that can be sold.
     available: u64,
     /// The copies of orders that are not packed yet. They are still on the shelf, in addition to the available ones.
@@ -36,7 +36,8 @@ pub(crate) struct DeskBook {
 
 /// A reduced price.
 #[derive(Serialize, ToSchema)]
-pub(crate) struct DeskSale {
+#[schema(as = DeskSale)]
+pub(crate) struct DeskPromotion {
     /// The price during the sale, in cents.
     price_cents: u32,
     /// Its first day; `null` if it began when it was saved.
@@ -200,7 +201,7 @@ fn parse<T: FromStr<Err: Display>>(field: &str, text: &str) -> Result<T, Problem
 impl DeskBook {
     pub(super) fn new(book: &ItemState, stock: ShelfStock, zone: &Zone) -> Self {
         let now_ms = serve::clock::now_ms();
-        let sale = book.open_sale(now_ms).map(|sale| DeskSale {
+        let sale = book.open_promotion(now_ms).map(|sale| DeskPromotion {
             price_cents: sale.price.cents(),
             first_day: sale.days(zone).first.map(|day| day.to_string()),
             last_day: sale.days(zone).last.map(|day| day.to_string()),

@@ -102,7 +102,7 @@ pub(crate) async fn change(AdministratorForm(desk, fields): AdministratorForm<BT
             let notice = Notice::refusal(texts.desk_books().none_selected());
             return book_list::render(&desk, view, StatusCode::UNPROCESSABLE_ENTITY, Some(notice)).await;
         }
-        return Ok(see_other(&crate::sales::href(&format_ids(form.books()))));
+        return Ok(see_other(&crate::promotions::href(&format_ids(form.books()))));
     }
     let action = form.action().ok_or_else(|| Problem::invalid("what", texts.desk_books().unreadable_form()))?;
     let view: ListView = serve::input::parse_pairs(form.value("view").as_bytes())?;

@@ -2,7 +2,7 @@
 
 use crate::book_price::tax_class_name;
 use domain::note::Note;
-use domain::sale_price::SalePrice;
+use domain::promotion::Promotion;
 use domain::{BookField, ChangeKind, Fulfilment, ItemId, Money, OrderNumber};
 use settings::Setting;
 
@@ -99,7 +99,7 @@ pub(crate) fn field_line(
         let shown = match field {
             _ if value.is_empty() => Some(words.empty().to_owned()),
             BookField::Price => value.parse::<Money>().ok().map(|price| texts.money(price.cents().into(), currency)),
-            BookField::SalePrice => value.parse::<SalePrice>().ok().map(|sale| {
+            BookField::Promotion => value.parse::<Promotion>().ok().map(|sale| {
                 format!("{} ({})", texts.money(sale.price.cents().into(), currency), texts.days(sale.days(zone)))
             }),
             BookField::StockOnly | BookField::UnfixedPrice => value.parse().ok().map(|is_set| {

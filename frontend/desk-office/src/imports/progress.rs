@@ -105,7 +105,7 @@ impl Progress {
             href: href(catalog, id),
             state: state(texts, &status),
             failed: matches!(status.phase, Phase::Stopped(_)),
-            is_from_till: matches!(&status.phase, Phase::Stopped(reason) if reason.is_about_till_sales()),
+            is_from_till: matches!(&status.phase, Phase::Stopped(reason) if reason.is_about_till_file()),
             percent: percent(&status),
             figures: figures(texts, &status),
             remarks: remarks(texts, &status),

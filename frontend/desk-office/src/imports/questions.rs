@@ -96,7 +96,7 @@ pub(super) fn choices(desk: &Desk, questions: &[Question], supplier: &str) -> Ve
                 describe_rows(texts, rows),
                 &[(SKIP_FREE, words.skip_free()), (SELL_FREE, words.sell_free())],
             )),
-            Question::Sales(books) => {
+            Question::Promotions(books) => {
                 let words = texts.desk_discounts();
                 let answers = [(SALES, words.import_sales()), (NO_SALES, words.skip_sales())];
                 choices.push(choice(words.import_question().format(*books), Vec::new(), &answers));

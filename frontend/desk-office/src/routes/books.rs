@@ -1,6 +1,6 @@
 //! The routes of books, discounts, imports and the record of changes.
 
-use crate::{book_form, book_list, books, changes, codes, cover, export, imports, labels, publishers, sales};
+use crate::{book_form, book_list, books, changes, codes, cover, export, imports, labels, promotions, publishers};
 use desk::endpoint::{DeskEndpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
@@ -14,10 +14,10 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .read(books::samples::show)
             .post(books::samples::change)
             .example("token=x&what=bring-back"),
-        page_at(sales::PATH)
-            .body_up_to(sales::FORM_BYTES)
-            .read(sales::show)
-            .post(sales::change)
+        page_at(promotions::PATH)
+            .body_up_to(promotions::FORM_BYTES)
+            .read(promotions::show)
+            .post(promotions::change)
             .example("token=x&books=1&percent=20&what=preview"),
         page_at("/desk/books/labels").read(labels::show),
         page_at("/desk/books/new")

@@ -1,6 +1,6 @@
 //! The fields with which staff say how a till's file is to be read. This module does no I/O.
 
-use book_files::sales_file::{DateOrder, SalesColumns, SalesTable};
+use book_files::till_file::{DateOrder, TillColumns, TillTable};
 use domain::calendar::Zone;
 use std::collections::BTreeMap;
 use text::Texts;
@@ -13,7 +13,7 @@ const ORDERS: [(&str, DateOrder); 2] = [("day-first", DateOrder::DayFirst), ("mo
 pub(super) type Values = BTreeMap<String, String>;
 
 /// The columns that a form has; `None` if it does not ask for them.
-pub(super) fn read_columns(values: &Values) -> Option<SalesColumns> {
+pub(super) fn read_columns(values: &Values) -> Option<TillColumns> {
     serde_json::from_value(serde_json::json!(values)).ok().filter(|_| values.contains_key("receipt"))
 }
 
@@ -25,8 +25,8 @@ pub(super) fn read_date_order(values: &Values) -> Option<DateOrder> {
 }
 
 /// The hidden fields that keep these columns.
-pub(super) fn hidden_columns(columns: &SalesColumns) -> Vec<(&'static str, String)> {
-    let SalesColumns { receipt, date, time, barcode, sku, name, quantity, price, total } = columns.clone();
+pub(super) fn hidden_columns(columns: &TillColumns) -> Vec<(&'static str, String)> {
+    let TillColumns { receipt, date, time, barcode, sku, name, quantity, price, total } = columns.clone();
     vec![
         ("receipt", receipt),
         ("quantity", quantity),
@@ -40,12 +40,7 @@ pub(super) fn hidden_columns(columns: &SalesColumns) -> Vec<(&'static str, Strin
     ]
 }
 
-pub(super) fn column_fields(
-    texts: Texts,
-    table: &SalesTable,
-    columns: &SalesColumns,
-    is_tax_added: bool,
-) -> Vec<Field> {
+pub(super) fn column_fields(texts: Texts, table: &TillTable, columns: &TillColumns, is_tax_added: bool) -> Vec<Field> {
     let words = texts.desk_till();
     let choice = |(name, sample): (&str, String)| {
         Choice::new(name, if sample.is_empty() { name.into() } else { format!("{name} ({sample:.30})") })

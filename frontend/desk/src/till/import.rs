@@ -13,12 +13,12 @@ use actix_web::http::StatusCode;
 use actix_web::web::block;
 use askama::Template;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
-use book_files::sales_file::{SalesColumns, SalesTable, parse_moment};
+use book_files::till_file::{TillColumns, TillTable, parse_moment};
 use domain::{MINUTE_MS, Problem};
 use flate2::Compression;
 use flate2::read::{ZlibDecoder, ZlibEncoder};
 use serve::clock;
-use shop::till::{FileChoices, SalesFile, Tally, Unclear};
+use shop::till::{FileChoices, Tally, TillFile, Unclear};
 use std::io::Read as _;
 use text::Texts;
 use web::form_error::Error;
@@ -68,14 +68,14 @@ impl ImportStage {
 }
 
 /// A file on its way through the pages.
-struct SalesUpload {
+struct TillUpload {
     packed: String,
-    table: SalesTable,
+    table: TillTable,
 }
 
-impl SalesUpload {
+impl TillUpload {
     fn from_file(texts: Texts, file: &[u8]) -> Result<Self, String> {
-        let table = SalesTable::read(file).map_err(|error| wording::table_error(texts, &error))?;
+        let table = TillTable::read(file).map_err(|error| wording::table_error(texts, &error))?;
         let mut compressed = Vec::new();
         ZlibEncoder::new(file, Compression::fast()).read_to_end(&mut compressed).map_err(|error| error.to_string())?;
         let packed = Some(BASE64_URL_SAFE_NO_PAD.encode(compressed)).filter(|packed| packed.len() <= MAX_PACKED_BYTES);
@@ -86,7 +86,7 @@ impl SalesUpload {
         let mut file = Vec::new();
         let compressed = BASE64_URL_SAFE_NO_PAD.decode(&packed).ok()?;
         ZlibDecoder::new(&compressed[..]).take(MAX_FILE_BYTES as u64).read_to_end(&mut file).ok()?;
-        Some(Self { table: SalesTable::read(&file).ok()?, packed })
+        Some(Self { table: TillTable::read(&file).ok()?, packed })
     }
 }
 
@@ -94,9 +94,8 @@ pub(crate) async fn upload(SellerUpload(desk, mut form): SellerUpload) -> PageRe
     let texts = desk.texts;
     let upload = match form.read_file(MAX_FILE_BYTES, texts.parcels().empty_file()).await {
         Ok(file) => {
-            let upload = block(move || SalesUpload::from_file(texts, &file))
-                .await
-                .unwrap_or_else(|error| Err(error.to_string()));
+            let upload =
+                block(move || TillUpload::from_file(texts, &file)).await.unwrap_or_else(|error| Err(error.to_string()));
             upload.map_err(|message| (StatusCode::UNPROCESSABLE_ENTITY, message))
         }
         Err(refusal) => Err(refusal),
@@ -116,7 +115,7 @@ pub(crate) async fn submit(SellerForm(desk, mut values): SellerForm<Values>) -> 
         values.remove(BEGIN);
     }
     let packed = values.remove("file").unwrap_or_default();
-    let Ok(Some(upload)) = block(move || SalesUpload::from_field(packed)).await else {
+    let Ok(Some(upload)) = block(move || TillUpload::from_field(packed)).await else {
         let notice = Notice::refusal(desk.texts.desk_till().upload_again());
         return Ok(till_page(&desk, StatusCode::UNPROCESSABLE_ENTITY, notice.into()).await?);
     };
@@ -141,7 +140,7 @@ fn progress(desk: &Desk, page: ImportPage, failure: Option<&Problem>) -> HttpRes
 
 struct Import<'a> {
     desk: &'a Desk,
-    upload: SalesUpload,
+    upload: TillUpload,
     values: Values,
 }
 
@@ -150,14 +149,14 @@ impl Import<'_> {
         self.values.get(name).map_or("", String::as_str)
     }
 
-    fn hidden(&self, columns: Option<&SalesColumns>) -> Vec<(&'static str, String)> {
+    fn hidden(&self, columns: Option<&TillColumns>) -> Vec<(&'static str, String)> {
         std::iter::once(("file", self.upload.packed.clone()))
             .chain(columns.into_iter().flat_map(choices::hidden_columns))
             .collect()
     }
 
     /// A question keeps the beginning that staff have typed.
-    fn hidden_in_question(&self, columns: Option<&SalesColumns>) -> Vec<(&'static str, String)> {
+    fn hidden_in_question(&self, columns: Option<&TillColumns>) -> Vec<(&'static str, String)> {
         self.hidden(columns).into_iter().chain(self.values.get(BEGIN).map(|begin| (BEGIN, begin.clone()))).collect()
     }
 
@@ -191,7 +190,7 @@ impl Import<'_> {
         }
     }
 
-    fn ask_for_columns(&self, chosen: Option<SalesColumns>, is_incomplete: bool) -> HttpResponse {
+    fn ask_for_columns(&self, chosen: Option<TillColumns>, is_incomplete: bool) -> HttpResponse {
         let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let table = &self.upload.table;
         let (words, settings) = (texts.desk_till(), shop.settings.current());
@@ -209,7 +208,7 @@ impl Import<'_> {
         private_page(if is_incomplete { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }, &page)
     }
 
-    async fn preview(&self, mut file: SalesFile, has_wrong_begin: bool) -> Result<HttpResponse, Problem> {
+    async fn preview(&self, mut file: TillFile, has_wrong_begin: bool) -> Result<HttpResponse, Problem> {
         let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let (words, settings, now_ms) = (texts.desk_till(), shop.settings.current(), clock::now_ms());
         let newest_imported_ms = shop.till.state().await?.last_import.and_then(|last| last.newest_line_ms);
@@ -236,7 +235,7 @@ impl Import<'_> {
         Ok(private_page(status, &step_page(self.desk, words.preview(), hidden, step)))
     }
 
-    async fn import(&self, file: &SalesFile) -> Result<HttpResponse, Problem> {
+    async fn import(&self, file: &TillFile) -> Result<HttpResponse, Problem> {
         let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let words = texts.desk_till();
         let start = number(&self.values, "start");

@@ -4,7 +4,7 @@ use super::wording;
 use domain::calendar::Zone;
 use domain::till::TillLine;
 use domain::{HOUR_MS, MINUTE_MS};
-use shop::till::{LineOutcome, MAX_QUESTIONS, SalesFile, Tally};
+use shop::till::{LineOutcome, MAX_QUESTIONS, Tally, TillFile};
 use std::collections::BTreeMap;
 use text::Texts;
 
@@ -55,7 +55,7 @@ pub(super) fn figures(texts: Texts, tally: Tally) -> Vec<(&'static str, String)>
 }
 
 /// The sentences about lines that another import has to bring.
-pub(super) fn left_out(texts: Texts, zone: &Zone, file: &SalesFile, tally: Tally) -> Vec<String> {
+pub(super) fn left_out(texts: Texts, zone: &Zone, file: &TillFile, tally: Tally) -> Vec<String> {
     let words = texts.desk_till();
     let postponed = (tally.postponed > 0).then(|| words.postponed(tally.postponed, texts.number(MAX_QUESTIONS as u64)));
     let early = file
@@ -70,7 +70,7 @@ pub(super) fn left_out(texts: Texts, zone: &Zone, file: &SalesFile, tally: Tally
 }
 
 impl Preview {
-    pub(super) fn new(context: &Context<'_>, file: &SalesFile, outcomes: &[LineOutcome]) -> Self {
+    pub(super) fn new(context: &Context<'_>, file: &TillFile, outcomes: &[LineOutcome]) -> Self {
         let Context { texts, zone, .. } = *context;
         let words = texts.desk_till();
         let tally = Tally::default().with(outcomes);

@@ -1,7 +1,7 @@
 //! What the desk and the API say about a till's file and its lines. This module does no I/O.
 
 use book_files::TableError;
-use book_files::sales_file::RowFault;
+use book_files::till_file::RowFault;
 use domain::OrderNumber;
 use domain::calendar::Zone;
 use domain::till::TillLine;

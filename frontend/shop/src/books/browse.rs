@@ -111,8 +111,8 @@ impl Browse {
     }
 
     /// Whether any book has a reduced price. It asks no catalog.
-    pub fn has_sale(&self) -> bool {
-        self.0.catalogs.has_sale()
+    pub fn has_promotion(&self) -> bool {
+        self.0.catalogs.has_promotion()
     }
 
     /// Whether all units of a book are at replicas that do not answer.

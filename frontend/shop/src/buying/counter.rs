@@ -187,7 +187,7 @@ impl Counter {
     }
 
     /// Packs and ships a sold order, as far as that is still to do.
-    pub(super) async fn complete(&self, mut order: Order, by: &OperatorName) -> Result<Order, Problem> {
+    pub(crate) async fn complete(&self, mut order: Order, by: &OperatorName) -> Result<Order, Problem> {
         for to in [Fulfilment::Packed, Fulfilment::Shipped] {
             if order.fulfilment().next().contains(&to) {
                 order = self.advance(&order, to, by).await.map_err(|problem| {

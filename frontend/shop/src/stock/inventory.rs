@@ -2,7 +2,7 @@
 
 mod archive;
 mod copies;
-mod sales;
+mod promotions;
 
 pub use tier_clients::catalogs::stocking::NewBook;
 

@@ -1,7 +1,7 @@
 //! Reads a till's file, with what staff have said about this file or an earlier one like it.
 
 use super::Till;
-use book_files::sales_file::{DateEvidence, DateOrder, RowFault, RowOptions, SalesColumns, SalesLines, SalesTable};
+use book_files::till_file::{DateEvidence, DateOrder, RowFault, RowOptions, TillColumns, TillLines, TillTable};
 use domain::Problem;
 use domain::till::TillLine;
 use serve::clock;
@@ -9,7 +9,7 @@ use serve::clock;
 /// What staff say about a file. Whatever they leave out is remembered from earlier files.
 #[derive(Clone, Debug, Default)]
 pub struct FileChoices {
-    pub columns: Option<SalesColumns>,
+    pub columns: Option<TillColumns>,
     pub date_order: Option<DateOrder>,
     /// Unix milliseconds.
     pub begin_ms: Option<u64>,
@@ -24,8 +24,8 @@ pub enum Unclear {
 }
 
 #[derive(Clone, Debug)]
-pub struct SalesFile {
-    pub columns: SalesColumns,
+pub struct TillFile {
+    pub columns: TillColumns,
     pub date_order: Option<DateOrder>,
     /// The order for later files. If files disagree, there is none, so that staff are asked again.
     pub(super) usual_date_order: Option<DateOrder>,
@@ -41,7 +41,7 @@ pub struct SalesFile {
 }
 
 impl Till {
-    pub async fn read(&self, table: &SalesTable, choices: FileChoices) -> Result<Result<SalesFile, Unclear>, Problem> {
+    pub async fn read(&self, table: &TillTable, choices: FileChoices) -> Result<Result<TillFile, Unclear>, Problem> {
         let state = self.records.certain_state().await?;
         let layouts = state.layouts();
         let remembered = || layouts.iter().map(|layout| &layout.columns).find(|columns| table.fits(columns)).cloned();
@@ -64,9 +64,9 @@ impl Till {
         let currency = self.counter.orders.currency.confirmed()?;
         let is_tax_added = settings.pricing.taxes(None, settings.today(), currency).is_added;
         let options = RowOptions { zone: settings.zone(), currency, is_tax_added, date_order, now_ms: clock::now_ms() };
-        let SalesLines { lines, faults } = table.lines(&columns, &options);
+        let TillLines { lines, faults } = table.lines(&columns, &options);
         let begin_ms = choices.begin_ms.or(layout.map(|layout| layout.begin_ms));
-        Ok(Ok(SalesFile {
+        Ok(Ok(TillFile {
             columns,
             date_order,
             usual_date_order,

@@ -4,7 +4,7 @@
 
 use super::facts::{Books, History};
 use super::records::{Batch, Layout, MAX_QUESTIONS, Mark, Ticket, TillState};
-use super::{CONCURRENT_SALES, PART_LINES, SalesFile, TIME_LIMIT, Till};
+use super::{CONCURRENT_SALES, PART_LINES, TIME_LIMIT, Till, TillFile};
 use domain::till::TillLine;
 use domain::{ItemId, OperatorName, Problem};
 use futures::{StreamExt as _, future, stream};
@@ -76,7 +76,7 @@ struct Plan {
 
 impl Till {
     /// Returns what an import would do with each line now, and changes nothing.
-    pub async fn preview(&self, file: &SalesFile) -> Result<Vec<LineOutcome>, Problem> {
+    pub async fn preview(&self, file: &TillFile) -> Result<Vec<LineOutcome>, Problem> {
         Ok(self.plan(&file.lines, file.begin_ms.unwrap_or(0)).await?.outcomes)
     }
 
@@ -112,7 +112,7 @@ impl Till {
     ///
     /// # Errors
     /// 422 if the file has no beginning. After any other error, some lines may be imported, and the same call imports the rest.
-    pub async fn import(&self, file: &SalesFile, start: usize, by: &OperatorName) -> Result<ImportPart, Problem> {
+    pub async fn import(&self, file: &TillFile, start: usize, by: &OperatorName) -> Result<ImportPart, Problem> {
         let began = Instant::now();
         let mut all = ImportPart { outcomes: Vec::new(), next: Some(start) };
         // Every request has to read the whole file, so it takes as many lines as it has time for.
@@ -124,7 +124,7 @@ impl Till {
         Ok(all)
     }
 
-    async fn import_part(&self, file: &SalesFile, start: usize, by: &OperatorName) -> Result<ImportPart, Problem> {
+    async fn import_part(&self, file: &TillFile, start: usize, by: &OperatorName) -> Result<ImportPart, Problem> {
         let detail =
             "This is the first file of its kind, so say from when its sales count, such as from=2026-11-02T09:00.";
         let begin_ms = file.begin_ms.ok_or_else(|| Problem::missing("from", detail))?;

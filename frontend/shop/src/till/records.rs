@@ -5,7 +5,7 @@
 //! lists the lines of the last import, for its undo.
 
 use super::CONCURRENCY;
-use book_files::sales_file::{DateOrder, SalesColumns};
+use book_files::till_file::{DateOrder, TillColumns};
 use domain::calendar::{Date, parse_day};
 use domain::till::TillLine;
 use domain::{IdempotencyKey, ItemId, NotValid, OrderNumber, Problem};
@@ -184,7 +184,7 @@ pub(super) enum StockChange {
 /// How the files of one till are read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Layout {
-    pub(super) columns: SalesColumns,
+    pub(super) columns: TillColumns,
     pub(super) date_order: Option<DateOrder>,
     /// Earlier sales are left out. Unix milliseconds.
     pub(super) begin_ms: u64,
@@ -386,7 +386,7 @@ mod tests {
     }
 
     fn layout(receipt: &str, used_ms: u64) -> Layout {
-        let columns = SalesColumns { receipt: receipt.into(), ..SalesColumns::default() };
+        let columns = TillColumns { receipt: receipt.into(), ..TillColumns::default() };
         Layout { columns, date_order: None, begin_ms: 0, used_ms }
     }
 
@@ -406,7 +406,7 @@ mod tests {
         });
         one.merge(&outdated);
         let state = TillState::from_table(&one);
-        assert_eq!(Vec::from_iter(state.questions.keys()), ["new"]);
+        assert_eq!(state.questions.keys().collect::<Vec<_>>(), ["new"]);
         assert_eq!(state.layouts(), [&layout("Bon", 3), &layout("Receipt", 2)]);
         assert!(state.last_import.is_some());
     }

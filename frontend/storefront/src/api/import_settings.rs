@@ -23,7 +23,7 @@ pub(super) async fn read(_: Insider, shop: Data<Shop>) -> Result<Json<ImportSett
     Ok(Json(ImportSettings {
         tax_rates: taxes.rates.into_iter().map(|(class, tax)| (class, tax.rate)).collect(),
         country: settings.country().map(|country| country.to_string()),
-        sale_rules: Some(settings.sale_rules()),
+        promotion_rules: Some(settings.promotion_rules()),
         suppliers: settings.suppliers().iter().map(supplier).collect(),
     }))
 }

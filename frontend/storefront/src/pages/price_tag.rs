@@ -2,7 +2,7 @@
 
 use askama::Template;
 use domain::ItemState;
-use domain::sale_price::percent_off;
+use domain::promotion::percent_off;
 use shop::Shop;
 use text::Texts;
 
@@ -33,7 +33,9 @@ impl PriceTag {
 
 /// Returns the sentences about a sale on the book's own page; empty if its price is not reduced.
 pub(super) fn sale_note(shop: &Shop, texts: Texts, book: &ItemState, now_ms: u64) -> String {
-    let Some((sale, earlier)) = book.running_sale(now_ms).zip(book.struck_price(now_ms)) else { return String::new() };
+    let Some((sale, earlier)) = book.running_promotion(now_ms).zip(book.struck_price(now_ms)) else {
+        return String::new();
+    };
     let words = texts.discounts();
     let percent = Some(percent_off(earlier, sale.price)).filter(|percent| *percent > 0);
     let sentences = [

@@ -38,7 +38,7 @@ impl Book {
     pub fn lookup(&self) -> &Bytes {
         // Without a sale, the time does not matter.
         let now_ms = self.state.sale.value.map_or(0, |_| clock::now_ms());
-        let body = if self.state.running_sale(now_ms).is_some() { &self.sale_lookup } else { &self.lookup };
+        let body = if self.state.running_promotion(now_ms).is_some() { &self.sale_lookup } else { &self.lookup };
         body.get_or_init(|| rendered(&self.state, now_ms))
     }
 

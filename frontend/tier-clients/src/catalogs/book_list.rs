@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use wire::item::{ArchiveRequest, BookListPage, BookListRequest, SampleCounts};
 use wire::paths;
+use wire::promotion::{PriorPriceRequest, PromotionRequest};
 use wire::readiness::CatalogDetail;
-use wire::sale_price::{PriorPriceRequest, SaleRequest};
 
 /// Maximum time to wait until all catalogs show a change, and the pause between two looks.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(1);
@@ -31,11 +31,11 @@ impl Catalogs {
     ///
     /// # Errors
     /// As [`Self::archive`].
-    pub async fn set_sales(&self, request: &SaleRequest) -> Result<Vec<ItemState>, Problem> {
-        self.change_books(paths::SALE_PRICES, request).await
+    pub async fn set_promotions(&self, request: &PromotionRequest) -> Result<Vec<ItemState>, Problem> {
+        self.change_books(paths::PROMOTIONS, request).await
     }
 
-    /// Returns the lowest price of each book in the 30 days before a sale.
+    /// Returns the lowest price of each book in the 30 days before a promotion.
     ///
     /// # Errors
     /// As [`Self::archive`].
@@ -44,7 +44,7 @@ impl Catalogs {
     }
 
     /// Whether a catalog has reported that books are on sale. This sends no request.
-    pub fn has_sale(&self) -> bool {
+    pub fn has_promotion(&self) -> bool {
         let view = self.fleet().view();
         view.iter().any(|seen| seen.state == State::Ready && CatalogDetail::reports_sale(&seen.detail))
     }

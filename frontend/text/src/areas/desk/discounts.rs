@@ -49,8 +49,8 @@ texts! {
             en { One: "1 book will be on sale: {days}. Nothing is saved yet.", Other: "{books} books will be on sale: {days}. Nothing is saved yet." },
             de { One: "1 Buch kommt ins Angebot: {days}. Noch ist nichts gespeichert.", Other: "{books} Bücher kommen ins Angebot: {days}. Noch ist nichts gespeichert." };
         nothing_to_reduce: en "None of these books can get this price. The list says why.", de "Keines dieser Bücher kann diesen Preis bekommen. Die Liste nennt den Grund.";
-        save_sale: en "Save the sale", de "Angebot speichern";
-        end_sale: en "End the sale", de "Angebot beenden";
+        save_promotion: en "Save the sale", de "Angebot speichern";
+        end_promotion: en "End the sale", de "Angebot beenden";
         sale_saved: en { One: "The sale is saved for 1 book.", Other: "The sale is saved for {n} books." },
             de { One: "Das Angebot ist für 1 Buch gespeichert.", Other: "Das Angebot ist für {n} Bücher gespeichert." };
         sale_ended: en { One: "1 book is back at its regular price.", Other: "{n} books are back at their regular prices." },

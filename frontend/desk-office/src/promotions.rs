@@ -1,4 +1,4 @@
-//! `/desk/books/sale`: puts the ticked books on sale after a preview, or ends their sale. The next page offers to undo it.
+//! `/desk/books/sale`: puts the ticked books on sale after a preview, or ends their promotion. The next page offers to undo it.
 
 pub(crate) mod rows;
 mod undo;
@@ -15,7 +15,7 @@ use desk::page::{DeskFrame, Notice, PageResult, Section};
 use desk::price::{parse_percent, parse_price};
 use domain::money::smallest_coin;
 use domain::{ItemState, OperatorName, Problem};
-use pricing::{Markdown, SaleDecision, SaleTerms};
+use pricing::{Markdown, PromotionDecision, PromotionTerms};
 use rows::Row;
 use serde::Deserialize;
 use serve::clock;
@@ -27,24 +27,24 @@ use web::form_error::Error;
 use web::form_fields::Fields;
 use web::page::{private_page, see_other, status_of};
 use wire::item::MAX_BOOKS;
-use wire::sale_price::SaleChange;
+use wire::promotion::PromotionChange;
 
 pub(crate) const PATH: &str = "/desk/books/sale";
 /// Maximum size of the form, in bytes.
 pub(crate) const FORM_BYTES: usize = 64 * 1024;
 
 #[derive(Template)]
-#[template(path = "pages/desk/sale.html")]
-struct SalePage<'a> {
+#[template(path = "pages/desk/promotion.html")]
+struct PromotionPage<'a> {
     frame: DeskFrame,
     title: String,
-    form: &'a SaleForm,
+    form: &'a PromotionForm,
     notice: Option<Notice>,
     errors: Vec<Error>,
     fields: Fields,
     /// Whether any of the books has a fixed price.
     offers_unfixing: bool,
-    has_sales: bool,
+    has_promotions: bool,
     preview: Option<Preview>,
     rows: Vec<Row>,
 }
@@ -58,7 +58,7 @@ struct Preview {
 /// The form, and the query of the page.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct SaleForm {
+pub(crate) struct PromotionForm {
     books: String,
     percent: String,
     price: String,
@@ -85,11 +85,11 @@ enum Action {
     Undo,
 }
 
-/// What a sale would do to the books.
+/// What a promotion would do to the books.
 struct Plan {
-    terms: SaleTerms,
-    decisions: Vec<SaleDecision>,
-    changes: Vec<SaleChange>,
+    terms: PromotionTerms,
+    decisions: Vec<PromotionDecision>,
+    changes: Vec<PromotionChange>,
 }
 
 impl Plan {
@@ -99,10 +99,10 @@ impl Plan {
     }
 }
 
-struct SaleEditor<'a> {
+struct PromotionEditor<'a> {
     desk: &'a Desk,
     settings: Arc<ShopSettings>,
-    form: SaleForm,
+    form: PromotionForm,
     books: Vec<ItemState>,
 }
 
@@ -112,7 +112,7 @@ pub(crate) fn href(books: &str) -> String {
 
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     let form = desk.query()?;
-    let mut editor = SaleEditor::load(&desk, form).await?;
+    let mut editor = PromotionEditor::load(&desk, form).await?;
     if editor.books.is_empty() {
         return Ok(see_other("/desk/books"));
     }
@@ -120,15 +120,15 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     Ok(editor.render(StatusCode::OK, editor.result(), Vec::new(), None))
 }
 
-pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<SaleForm>) -> PageResult {
-    let editor = SaleEditor::load(&desk, form).await?;
+pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<PromotionForm>) -> PageResult {
+    let editor = PromotionEditor::load(&desk, form).await?;
     Ok(editor.act().await.unwrap_or_else(|problem| {
         editor.render(status_of(&problem), Some(Notice::refusal(refusal(desk.texts, &problem))), Vec::new(), None)
     }))
 }
 
-impl<'a> SaleEditor<'a> {
-    async fn load(desk: &'a Desk, form: SaleForm) -> Result<Self, Problem> {
+impl<'a> PromotionEditor<'a> {
+    async fn load(desk: &'a Desk, form: PromotionForm) -> Result<Self, Problem> {
         let items = parse_ids(&form.books);
         if items.len() > MAX_BOOKS {
             return Err(Problem::invalid("books", format!("A sale can be set for {MAX_BOOKS} books at a time.")));
@@ -142,27 +142,28 @@ impl<'a> SaleEditor<'a> {
         Ok(Self { desk, settings, form, books })
     }
 
-    /// Fills in what the sales of all books have in common: their days, and their percentage or price.
+    /// Fills in what the promotions of all books have in common: their days, and their percentage or price.
     fn prefill(&mut self) {
         let now_ms = clock::now_ms();
-        let sales: Vec<_> = self.books.iter().filter_map(|book| book.open_sale(now_ms)).collect();
-        let Some(sale) = sales.first() else { return };
-        let days = sale.days(self.settings.zone());
-        if sales.iter().all(|other| other.days(self.settings.zone()) == days) {
+        let promotions: Vec<_> = self.books.iter().filter_map(|book| book.open_promotion(now_ms)).collect();
+        let Some(promotion) = promotions.first() else { return };
+        let days = promotion.days(self.settings.zone());
+        if promotions.iter().all(|other| other.days(self.settings.zone()) == days) {
             self.form.first_day = day_text(days.first);
             self.form.last_day = day_text(days.last);
         }
         let (cap, unit) = (self.settings.discount_cap(), smallest_coin(&self.desk.shop.currency));
         let is_common = |percent: &u8| {
             let fits = |book: &ItemState| {
-                book.open_sale(now_ms).is_none_or(|sale| sale.price == cap.reduced_price(book, *percent, unit))
+                book.open_promotion(now_ms)
+                    .is_none_or(|promotion| promotion.price == cap.reduced_price(book, *percent, unit))
             };
             self.books.iter().all(fits)
         };
         if let Some(percent) = (1..=Markdown::MAX_PERCENT).find(is_common) {
             self.form.percent = percent.to_string();
-        } else if sales.iter().all(|other| other.price == sale.price) {
-            self.form.price = format_price(self.desk.texts, &self.desk.shop.currency, sale.price);
+        } else if promotions.iter().all(|other| other.price == promotion.price) {
+            self.form.price = format_price(self.desk.texts, &self.desk.shop.currency, promotion.price);
         }
     }
 
@@ -184,14 +185,15 @@ impl<'a> SaleEditor<'a> {
                 Ok(self.render(StatusCode::OK, notice, Vec::new(), Some(&plan)))
             }
             Action::End => {
-                let with_sale = self.books.iter().filter(|book| book.open_sale(clock::now_ms()).is_some());
-                let changes = with_sale.map(|book| SaleChange { item: book.id, sale: None, unfixed_price: None });
+                let with_sale = self.books.iter().filter(|book| book.open_promotion(clock::now_ms()).is_some());
+                let changes =
+                    with_sale.map(|book| PromotionChange { item: book.id, promotion: None, unfixed_price: None });
                 self.apply("end", changes.collect(), who).await
             }
             Action::Undo => {
                 let invalid = |_| Problem::invalid("undo", self.desk.texts.desk_books().unreadable_form());
                 let changes = self.form.undo.parse::<Undo>().map_err(invalid)?.changes(&self.books);
-                let count = self.desk.shop.stock.inventory.set_sales(changes, who).await?.len();
+                let count = self.desk.shop.stock.inventory.set_promotions(changes, who).await?.len();
                 Ok(see_other(&format!("{}&done=undo&count={count}", self.href())))
             }
         }
@@ -201,10 +203,10 @@ impl<'a> SaleEditor<'a> {
         href(&format_ids(self.books.iter().map(|book| book.id)))
     }
 
-    fn read_terms(&self) -> Result<SaleTerms, Vec<Error>> {
+    fn read_terms(&self) -> Result<PromotionTerms, Vec<Error>> {
         let texts = self.desk.texts;
         let (words, currency) = (texts.desk_discounts(), &self.desk.shop.currency);
-        let SaleForm { percent, price, first_day, last_day, .. } = &self.form;
+        let PromotionForm { percent, price, first_day, last_day, .. } = &self.form;
         let markdown = match (percent.trim(), price.trim()) {
             ("", price) if !price.is_empty() => match parse_price(texts, currency, price) {
                 Ok(price) if price.is_zero() => Err(Error::in_field("price", words.invalid_amount())),
@@ -217,24 +219,27 @@ impl<'a> SaleEditor<'a> {
             _ => Err(Error::in_field("price", words.percent_or_price())),
         };
         match (markdown, read_days(texts, [first_day, last_day], self.settings.today())) {
-            (Ok(markdown), Ok(days)) => {
-                Ok(SaleTerms { markdown, days, rules: self.settings.sale_rules(), unit: smallest_coin(currency) })
-            }
+            (Ok(markdown), Ok(days)) => Ok(PromotionTerms {
+                markdown,
+                days,
+                rules: self.settings.promotion_rules(),
+                unit: smallest_coin(currency),
+            }),
             (markdown, days) => Err(markdown.err().into_iter().chain(days.err()).collect()),
         }
     }
 
-    async fn plan(&self, terms: SaleTerms) -> Result<Plan, Problem> {
+    async fn plan(&self, terms: PromotionTerms) -> Result<Plan, Problem> {
         let is_unfixed = |book: &ItemState| !self.form.unfix.is_empty() && book.has_fixed_price();
         let mut books = self.books.clone();
         for book in &mut books {
             book.unfixed_price.value |= is_unfixed(book);
         }
-        let decisions = self.desk.shop.stock.inventory.plan_sale(&books, &terms).await?;
-        let change = |(book, decision): (&ItemState, &SaleDecision)| {
-            Some(SaleChange {
+        let decisions = self.desk.shop.stock.inventory.plan_promotion(&books, &terms).await?;
+        let change = |(book, decision): (&ItemState, &PromotionDecision)| {
+            Some(PromotionChange {
                 item: book.id,
-                sale: Some(decision.sale()?),
+                promotion: Some(decision.promotion()?),
                 unfixed_price: is_unfixed(book).then_some(true),
             })
         };
@@ -242,8 +247,13 @@ impl<'a> SaleEditor<'a> {
         Ok(Plan { terms, decisions, changes })
     }
 
-    async fn apply(&self, done: &str, changes: Vec<SaleChange>, by: &OperatorName) -> Result<HttpResponse, Problem> {
-        let books = self.desk.shop.stock.inventory.set_sales(changes, by).await?;
+    async fn apply(
+        &self,
+        done: &str,
+        changes: Vec<PromotionChange>,
+        by: &OperatorName,
+    ) -> Result<HttpResponse, Problem> {
+        let books = self.desk.shop.stock.inventory.set_promotions(changes, by).await?;
         let undo = Undo::new(&self.books, &books).map(|undo| format!("&undo={undo}")).unwrap_or_default();
         Ok(see_other(&format!("{}&done={done}&count={}{undo}", self.href(), books.len())))
     }
@@ -294,7 +304,7 @@ impl<'a> SaleEditor<'a> {
         });
         let row = |(place, book)| Row::new(self.desk, book, plan.map(|plan| plan.decisions[place]));
         let title = words.sale_title().format(self.books.len() as u64);
-        let page = SalePage {
+        let page = PromotionPage {
             frame: self.desk.frame(Section::Books, &title),
             title,
             form: &self.form,
@@ -302,7 +312,7 @@ impl<'a> SaleEditor<'a> {
             notice,
             errors,
             offers_unfixing: self.books.iter().any(|book| self.settings.discount_cap().percent_for(book).is_some()),
-            has_sales: self.books.iter().any(|book| book.open_sale(clock::now_ms()).is_some()),
+            has_promotions: self.books.iter().any(|book| book.open_promotion(clock::now_ms()).is_some()),
             preview,
             rows: self.books.iter().enumerate().map(row).collect(),
         };

@@ -9,8 +9,8 @@ mod row;
 mod times;
 
 pub use crate::values::dates::DateOrder;
-pub use columns::SalesColumns;
-pub(crate) use columns::lists_sales;
+pub use columns::TillColumns;
+pub(crate) use columns::is_from_till;
 pub(crate) use row::amount;
 pub use row::{RowFault, RowOptions};
 pub use times::parse_moment;
@@ -30,7 +30,7 @@ pub const MAX_ROWS: usize = 50_000;
 
 /// The cells of a file, before their meaning is known.
 #[derive(Debug)]
-pub struct SalesTable {
+pub struct TillTable {
     header: Vec<String>,
     rows: Vec<Row>,
 }
@@ -47,14 +47,14 @@ pub enum DateEvidence {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SalesLines {
+pub struct TillLines {
     /// The oldest first, each once.
     pub lines: Vec<TillLine>,
     /// The rows that can't be read, by their numbers.
     pub faults: Vec<(u64, RowFault)>,
 }
 
-impl SalesTable {
+impl TillTable {
     pub fn read(file: &[u8]) -> Result<Self, TableError> {
         match Source::Memory(file.into()).open(None, &Arc::default()).map_err(TableError::Unreadable)? {
             Content::Text(text) => Self::from_text(&whole_text(text)?),
@@ -113,28 +113,28 @@ impl SalesTable {
     }
 
     /// The columns of Square's item details, if that is what the file is.
-    pub fn square_columns(&self) -> Option<SalesColumns> {
-        Some(SalesColumns::square()).filter(|square| self.fits(square))
+    pub fn square_columns(&self) -> Option<TillColumns> {
+        Some(TillColumns::square()).filter(|square| self.fits(square))
     }
 
     /// The columns whose names are usual. A person has to confirm them.
-    pub fn likely_columns(&self) -> SalesColumns {
-        SalesColumns::guess(&self.header)
+    pub fn likely_columns(&self) -> TillColumns {
+        TillColumns::guess(&self.header)
     }
 
     /// Whether the file has these columns, and they are enough.
-    pub fn fits(&self, columns: &SalesColumns) -> bool {
+    pub fn fits(&self, columns: &TillColumns) -> bool {
         Places::find(columns, &self.header).is_some()
     }
 
-    pub fn date_evidence(&self, columns: &SalesColumns) -> DateEvidence {
+    pub fn date_evidence(&self, columns: &TillColumns) -> DateEvidence {
         let places = Places::find(columns, &self.header);
         times::evidence(&places.into_iter().flat_map(|places| self.column(places.date)).collect::<Vec<_>>())
     }
 
     /// Reads the rows. There are none unless the columns [fit](Self::fits).
-    pub fn lines(&self, columns: &SalesColumns, options: &RowOptions<'_>) -> SalesLines {
-        let Some(places) = Places::find(columns, &self.header) else { return SalesLines::default() };
+    pub fn lines(&self, columns: &TillColumns, options: &RowOptions<'_>) -> TillLines {
+        let Some(places) = Places::find(columns, &self.header) else { return TillLines::default() };
         let mut lines = keys::Lines::default();
         let mut faults = Vec::new();
         for row in &self.rows {
@@ -143,12 +143,12 @@ impl SalesTable {
                 continue;
             }
             match row::read(row, &places, options) {
-                Ok(Some(sale)) => lines.add(sale),
+                Ok(Some(row)) => lines.add(row),
                 Ok(None) => (),
                 Err(fault) => faults.push((row.line, fault)),
             }
         }
-        SalesLines { lines: lines.finish(), faults }
+        TillLines { lines: lines.finish(), faults }
     }
 }
 
@@ -159,7 +159,7 @@ fn names(row: &Row) -> Vec<String> {
 
 /// Returns how many cells of a row are usual names of columns, and how many are filled. One such name may be chance.
 fn rate_as_header(row: &Row) -> (usize, usize) {
-    let known = SalesColumns::guess(&row.cells).chosen().count();
+    let known = TillColumns::guess(&row.cells).chosen().count();
     (if known < 2 { 0 } else { known }, row.cells.iter().filter(|cell| !cell.trim().is_empty()).count())
 }
 

@@ -1,17 +1,21 @@
-//! Puts books on sale, and ends sales. `pricing::SaleTerms` decides the prices.
+//! Puts books on sale, and ends promotions. `pricing::PromotionTerms` decides the prices.
 
 use super::Inventory;
 use domain::{ItemState, OperatorName, Problem};
-use pricing::{SaleDecision, SaleTerms};
+use pricing::{PromotionDecision, PromotionTerms};
 use serve::clock;
 use std::collections::BTreeMap;
 use std::time::Instant;
 use tier_clients::cache::BookUpdate;
-use wire::sale_price::{PriorPriceRequest, SaleChange, SaleRequest};
+use wire::promotion::{PriorPriceRequest, PromotionChange, PromotionRequest};
 
 impl Inventory {
-    /// Returns what a sale would do to each book, and changes nothing.
-    pub async fn plan_sale(&self, books: &[ItemState], terms: &SaleTerms) -> Result<Vec<SaleDecision>, Problem> {
+    /// Returns what a promotion would do to each book, and changes nothing.
+    pub async fn plan_promotion(
+        &self,
+        books: &[ItemState],
+        terms: &PromotionTerms,
+    ) -> Result<Vec<PromotionDecision>, Problem> {
         let now_ms = clock::now_ms();
         let prior_prices = if terms.rules.needs_prior_price {
             let books = books.iter().map(|book| book.id).collect();
@@ -27,10 +31,14 @@ impl Inventory {
         Ok(books.iter().map(decide).collect())
     }
 
-    /// Sets or ends sales, and returns the books.
-    pub async fn set_sales(&self, changes: Vec<SaleChange>, by: &OperatorName) -> Result<Vec<ItemState>, Problem> {
+    /// Sets or ends promotions, and returns the books.
+    pub async fn set_promotions(
+        &self,
+        changes: Vec<PromotionChange>,
+        by: &OperatorName,
+    ) -> Result<Vec<ItemState>, Problem> {
         let asked_at = Some(Instant::now());
-        let books = self.catalogs.set_sales(&SaleRequest { changes, by: by.clone() }).await?;
+        let books = self.catalogs.set_promotions(&PromotionRequest { changes, by: by.clone() }).await?;
         for state in &books {
             self.cache.absorb(BookUpdate { state: state.clone(), asked_at });
         }

@@ -1,17 +1,17 @@
-//! What it takes to undo a change of sales, as a text for an address. This module does no I/O.
+//! What it takes to undo a change of promotions, as a text for an address. This module does no I/O.
 
-use domain::sale_price::SalePrice;
+use domain::promotion::Promotion;
 use domain::{ItemId, ItemState, Money, NotValid};
 use std::collections::BTreeMap;
 use std::{fmt, str::FromStr};
-use wire::sale_price::SaleChange;
+use wire::promotion::PromotionChange;
 
 /// The former sales of the books that a form has changed.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Undo {
-    /// The latest stamp of the changes. A sale with a later one has been changed again, and stays.
+    /// The latest stamp of the changes. A promotion with a later one has been changed again, and stays.
     stamp_ms: u64,
-    changes: Vec<SaleChange>,
+    changes: Vec<PromotionChange>,
 }
 
 impl Undo {
@@ -20,9 +20,9 @@ impl Undo {
         let before: BTreeMap<ItemId, &ItemState> = before.iter().map(|book| (book.id, book)).collect();
         let changed =
             after.iter().filter_map(|now| Some((*before.get(&now.id)?, now))).filter(|(was, now)| was.sale != now.sale);
-        let change = |(was, now): (&ItemState, &ItemState)| SaleChange {
+        let change = |(was, now): (&ItemState, &ItemState)| PromotionChange {
             item: was.id,
-            sale: was.sale.value,
+            promotion: was.sale.value,
             unfixed_price: (was.unfixed_price.value != now.unfixed_price.value).then_some(false),
         };
         Some(Self {
@@ -31,23 +31,25 @@ impl Undo {
         })
     }
 
-    /// Returns the changes for those books whose sales are still as the form has left them.
-    pub(super) fn changes(mut self, books: &[ItemState]) -> Vec<SaleChange> {
+    /// Returns the changes for those books whose promotions are still as the form has left them.
+    pub(super) fn changes(mut self, books: &[ItemState]) -> Vec<PromotionChange> {
         let is_as_left = |item| books.iter().any(|book| book.id == item && book.sale.stamp.0 <= self.stamp_ms);
         self.changes.retain(|change| is_as_left(change.item));
         self.changes
     }
 }
 
-/// Writes the stamp, and for each book its id, whether its price was fixed, and the numbers of its sale: `1799_12.f_13..800...`.
+/// Writes the stamp, and for each book its id, whether its price was fixed, and the numbers of its promotion: `1799_12.f_13..800...`.
 impl fmt::Display for Undo {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(to, "{}", self.stamp_ms)?;
-        for SaleChange { item, sale, unfixed_price } in &self.changes {
+        for PromotionChange { item, promotion, unfixed_price } in &self.changes {
             write!(to, "_{item}.{}", if unfixed_price.is_some() { "f" } else { "" })?;
-            let Some(sale) = sale else { continue };
+            let Some(promotion) = promotion else { continue };
             let cents = |price: Money| u64::from(price.cents());
-            for number in [Some(cents(sale.price)), sale.from_ms, sale.until_ms, sale.prior.map(cents)] {
+            for number in
+                [Some(cents(promotion.price)), promotion.from_ms, promotion.until_ms, promotion.prior.map(cents)]
+            {
                 write!(to, ".{}", number.map(|number| number.to_string()).unwrap_or_default())?;
             }
         }
@@ -66,12 +68,12 @@ impl FromStr for Undo {
     }
 }
 
-fn read_change(text: &str) -> Option<SaleChange> {
+fn read_change(text: &str) -> Option<PromotionChange> {
     let money = |text: &str| Money::from_cents(text.parse().ok()?).ok();
     let parts: Vec<&str> = text.split('.').collect();
-    let sale = match parts.get(2..)? {
+    let promotion = match parts.get(2..)? {
         [] => None,
-        [price, from, until, prior] => Some(SalePrice {
+        [price, from, until, prior] => Some(Promotion {
             price: money(price)?,
             from_ms: from.parse().ok(),
             until_ms: until.parse().ok(),
@@ -79,5 +81,5 @@ fn read_change(text: &str) -> Option<SaleChange> {
         }),
         _ => return None,
     };
-    Some(SaleChange { item: parts[0].parse().ok()?, sale, unfixed_price: (parts[1] == "f").then_some(false) })
+    Some(PromotionChange { item: parts[0].parse().ok()?, promotion, unfixed_price: (parts[1] == "f").then_some(false) })
 }

@@ -1,6 +1,6 @@
 //! Sale prices: a lower price for some days, and the laws that limit it.
 //!
-//! Nothing is written when a sale begins or ends. A [`SalePrice`] has both moments, and everything that shows or charges a price
+//! Nothing is written when a promotion begins or ends. A [`Promotion`] has both moments, and everything that shows or charges a price
 //! asks [`ItemState::price_at`]. So pages, caches and catalogs agree at midnight without a message between them. Only the search
 //! index has to be updated then (`catalog/src/finder/keeper.rs`).
 
@@ -16,7 +16,7 @@ use std::{fmt, str::FromStr};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct SalePrice {
+pub struct Promotion {
     pub price: Money,
     /// Its first moment in Unix milliseconds; `None` if it applies as soon as it is saved.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "range::count_if_any")]
@@ -29,7 +29,7 @@ pub struct SalePrice {
     pub prior: Option<Money>,
 }
 
-impl SalePrice {
+impl Promotion {
     pub fn has_begun(self, now_ms: u64) -> bool {
         self.from_ms.is_none_or(|from_ms| from_ms <= now_ms)
     }
@@ -49,7 +49,7 @@ impl SalePrice {
         }
     }
 
-    /// Returns the sale after its book has got a new regular price, which counts among the prices before its start.
+    /// Returns the promotion after its book has got a new regular price, which counts among the prices before its start.
     #[must_use]
     pub fn after_price_change(self, regular: Money, now_ms: u64) -> Self {
         let Some(from_ms) = self.from_ms.filter(|from_ms| now_ms < *from_ms) else { return self };
@@ -59,7 +59,7 @@ impl SalePrice {
 }
 
 /// Writes `8.00 from 2027-01-04T00:00:00Z until 2027-01-11T00:00:00Z after 9.50`.
-impl fmt::Display for SalePrice {
+impl fmt::Display for Promotion {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(to, "{}", self.price)?;
         for (word, ms) in [("from", self.from_ms), ("until", self.until_ms)] {
@@ -72,7 +72,7 @@ impl fmt::Display for SalePrice {
     }
 }
 
-impl FromStr for SalePrice {
+impl FromStr for Promotion {
     type Err = NotValid;
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
@@ -83,26 +83,26 @@ impl FromStr for SalePrice {
         };
         let mut words = text.split(' ');
         let price = words.next().ok_or(INVALID)?.parse()?;
-        let mut sale = Self { price, from_ms: None, until_ms: None, prior: None };
+        let mut promotion = Self { price, from_ms: None, until_ms: None, prior: None };
         while let Some(word) = words.next() {
             match (word, words.next().ok_or(INVALID)?) {
-                ("from", time) => sale.from_ms = Some(ms(time)?),
-                ("until", time) => sale.until_ms = Some(ms(time)?),
-                ("after", prior) => sale.prior = Some(prior.parse()?),
+                ("from", time) => promotion.from_ms = Some(ms(time)?),
+                ("until", time) => promotion.until_ms = Some(ms(time)?),
+                ("after", prior) => promotion.prior = Some(prior.parse()?),
                 _ => return Err(INVALID),
             }
         }
-        Ok(sale)
+        Ok(promotion)
     }
 }
 
-impl FieldValue for SalePrice {
+impl FieldValue for Promotion {
     fn to_text(&self) -> Cow<'_, str> {
         self.to_string().into()
     }
 }
 
-/// The days of a sale or a discount code, both included.
+/// The days of a promotion or a discount code, both included.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Days {
     pub first: Option<Date>,
@@ -112,30 +112,30 @@ pub struct Days {
 impl ItemState {
     /// The price of one copy at this time, in Unix milliseconds.
     pub fn price_at(&self, now_ms: u64) -> Money {
-        self.running_sale(now_ms).map_or(self.cost.value, |sale| sale.price)
+        self.running_promotion(now_ms).map_or(self.cost.value, |promotion| promotion.price)
     }
 
-    /// The sale that lowers the price at this time. The regular price may have fallen below that of the sale.
-    pub fn running_sale(&self, now_ms: u64) -> Option<SalePrice> {
-        self.sale.value.filter(|sale| sale.price < self.cost.value && sale.applies_at(now_ms))
+    /// The promotion that lowers the price at this time. The regular price may have fallen below that of the promotion.
+    pub fn running_promotion(&self, now_ms: u64) -> Option<Promotion> {
+        self.sale.value.filter(|promotion| promotion.price < self.cost.value && promotion.applies_at(now_ms))
     }
 
-    /// The sale that runs at this time or later.
-    pub fn open_sale(&self, now_ms: u64) -> Option<SalePrice> {
-        self.sale.value.filter(|sale| !sale.has_ended(now_ms))
+    /// The promotion that runs at this time or later.
+    pub fn open_promotion(&self, now_ms: u64) -> Option<Promotion> {
+        self.sale.value.filter(|promotion| !promotion.has_ended(now_ms))
     }
 
     /// The earlier price that pages strike out; `None` if they may not call the price reduced.
     pub fn struck_price(&self, now_ms: u64) -> Option<Money> {
-        let sale = self.running_sale(now_ms)?;
-        let earlier = sale.prior.map_or(self.cost.value, |prior| prior.min(self.cost.value));
-        (sale.price < earlier).then_some(earlier)
+        let promotion = self.running_promotion(now_ms)?;
+        let earlier = promotion.prior.map_or(self.cost.value, |prior| prior.min(self.cost.value));
+        (promotion.price < earlier).then_some(earlier)
     }
 
-    /// The next moment at which a sale begins or ends.
+    /// The next moment at which a promotion begins or ends.
     pub fn next_price_change_ms(&self, now_ms: u64) -> Option<u64> {
-        let sale = self.sale.value?;
-        sale.from_ms.into_iter().chain(sale.until_ms).find(|ms| now_ms < *ms)
+        let promotion = self.sale.value?;
+        promotion.from_ms.into_iter().chain(promotion.until_ms).find(|ms| now_ms < *ms)
     }
 
     /// Whether a law that fixes book prices would apply to it.
@@ -173,19 +173,19 @@ impl DiscountCap {
     }
 }
 
-/// What a shop's settings say about its sales.
+/// What a shop's settings say about its promotions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SaleRules {
+pub struct PromotionRules {
     pub zone: Zone,
     pub cap: DiscountCap,
     /// Whether pages must compare a sale price with the lowest price of the 30 days before it.
     pub needs_prior_price: bool,
 }
 
-impl SaleRules {
-    /// Returns a sale on these days. `prior` is the lowest price of the 30 days before them.
-    pub fn sale(&self, price: Money, days: Days, prior: Money, now_ms: u64) -> SalePrice {
-        SalePrice {
+impl PromotionRules {
+    /// Returns a promotion on these days. `prior` is the lowest price of the 30 days before them.
+    pub fn promotion(&self, price: Money, days: Days, prior: Money, now_ms: u64) -> Promotion {
+        Promotion {
             price,
             from_ms: self.start_ms(days, now_ms),
             until_ms: days.last.map(|day| self.zone.end_ms(day)),
@@ -193,7 +193,7 @@ impl SaleRules {
         }
     }
 
-    /// The first moment of a sale; `None` if it begins at once.
+    /// The first moment of a promotion; `None` if it begins at once.
     pub fn start_ms(&self, days: Days, now_ms: u64) -> Option<u64> {
         days.first.map(|day| self.zone.start_ms(day)).filter(|from_ms| now_ms < *from_ms)
     }
@@ -207,23 +207,23 @@ mod tests {
         Money::from_cents(cents).expect("a price")
     }
 
-    fn book(cents: u64, sale: &str) -> ItemState {
+    fn book(cents: u64, promotion: &str) -> ItemState {
         let mut book = ItemState::unknown(crate::ItemId(1));
         book.cost.value = money(cents);
-        book.sale.value = sale.parse().ok();
+        book.sale.value = promotion.parse().ok();
         book
     }
 
     #[test]
     fn a_sale_lasts_from_the_shops_midnight_to_the_end_of_its_last_day() {
-        let rules = SaleRules { zone: "Europe/Berlin".parse().expect("a zone"), ..SaleRules::default() };
+        let rules = PromotionRules { zone: "Europe/Berlin".parse().expect("a zone"), ..PromotionRules::default() };
         let days = Days { first: "2027-03-27".parse().ok(), last: "2027-03-28".parse().ok() };
-        let sale = rules.sale(money(800), days, money(900), 0);
-        assert_eq!(sale.to_string(), "8.00 from 2027-03-26T23:00:00Z until 2027-03-28T22:00:00Z");
-        assert_eq!(sale.days(&rules.zone), days);
+        let promotion = rules.promotion(money(800), days, money(900), 0);
+        assert_eq!(promotion.to_string(), "8.00 from 2027-03-26T23:00:00Z until 2027-03-28T22:00:00Z");
+        assert_eq!(promotion.days(&rules.zone), days);
 
-        let book = book(1000, &sale.to_string());
-        let (from_ms, until_ms) = sale.from_ms.zip(sale.until_ms).expect("both days");
+        let book = book(1000, &promotion.to_string());
+        let (from_ms, until_ms) = promotion.from_ms.zip(promotion.until_ms).expect("both days");
         let times = [from_ms - 1, from_ms, until_ms - 1, until_ms];
         assert_eq!(times.map(|ms| book.price_at(ms).cents()), [1000, 800, 800, 1000]);
         assert_eq!(times.map(|ms| book.struck_price(ms).is_some()), [false, true, true, false]);
@@ -250,8 +250,9 @@ mod tests {
     #[test]
     fn a_new_regular_price_before_the_start_changes_the_prior_price() {
         let from_ms = 2 * history::PERIOD_MS;
-        let sale = SalePrice { price: money(800), from_ms: Some(from_ms), until_ms: None, prior: Some(money(1000)) };
-        let prior = |cents, now_ms| sale.after_price_change(money(cents), now_ms).prior.map(Money::cents);
+        let promotion =
+            Promotion { price: money(800), from_ms: Some(from_ms), until_ms: None, prior: Some(money(1000)) };
+        let prior = |cents, now_ms| promotion.after_price_change(money(cents), now_ms).prior.map(Money::cents);
         assert_eq!(prior(1200, 0), Some(1200));
         assert_eq!(prior(1200, from_ms - 1), Some(1000));
         assert_eq!(prior(900, from_ms - 1), Some(900));

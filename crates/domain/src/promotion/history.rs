@@ -1,12 +1,12 @@
-//! The lowest price of a book in the 30 days before a sale, which shops in the EU have to name (Directive 98/6/EC, article 6a).
+//! The lowest price of a book in the 30 days before a promotion, which shops in the EU have to name (Directive 98/6/EC, article 6a).
 
-use super::SalePrice;
+use super::Promotion;
 use crate::{DAY_MS, HOUR_MS, ItemState, Money};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 pub const PERIOD_MS: u64 = 30 * DAY_MS;
-/// A price that has applied for less time was a slip, such as a sale that staff have undone.
+/// A price that has applied for less time was a slip, such as a promotion that staff have undone.
 const MIN_DURATION_MS: u64 = HOUR_MS;
 
 /// A change of a book, as its history has it.
@@ -22,23 +22,23 @@ pub enum Former {
     /// The change has added the book.
     Nothing,
     Price(Money),
-    Sale(Option<SalePrice>),
+    Sale(Option<Promotion>),
 }
 
-/// Returns the lowest price before a sale that begins at `start_ms` and replaces the book's present one now. `changes` are those
+/// Returns the lowest price before a promotion that begins at `start_ms` and replaces the book's present one now. `changes` are those
 /// of the period, the latest first.
 pub fn prior_price(book: &ItemState, changes: &[PriceChange], start_ms: u64, now_ms: u64) -> Money {
     let period_start_ms = start_ms.saturating_sub(PERIOD_MS);
     let mut durations = BTreeMap::new();
-    let (mut regular, mut sale) = (book.cost.value, book.sale.value);
+    let (mut regular, mut promotion) = (book.cost.value, book.sale.value);
     let mut until_ms = now_ms;
     for change in changes.iter().chain([&PriceChange { at_ms: 0, former: Former::Nothing }]) {
-        add_durations(&mut durations, regular, sale, change.at_ms.max(period_start_ms)..until_ms);
+        add_durations(&mut durations, regular, promotion, change.at_ms.max(period_start_ms)..until_ms);
         until_ms = until_ms.min(change.at_ms);
         match change.former {
             Former::Nothing => break,
             Former::Price(price) => regular = price,
-            Former::Sale(former) => sale = former,
+            Former::Sale(former) => promotion = former,
         }
     }
     let applied = durations.into_iter().filter(|(_, ms)| *ms >= MIN_DURATION_MS);
@@ -46,12 +46,12 @@ pub fn prior_price(book: &ItemState, changes: &[PriceChange], start_ms: u64, now
 }
 
 /// Adds for how long each price has applied in a time without changes.
-fn add_durations(durations: &mut BTreeMap<Money, u64>, regular: Money, sale: Option<SalePrice>, time: Range<u64>) {
+fn add_durations(durations: &mut BTreeMap<Money, u64>, regular: Money, promotion: Option<Promotion>, time: Range<u64>) {
     let mut regular_ms = time.end.saturating_sub(time.start);
-    if let Some(sale) = sale.filter(|sale| sale.price < regular) {
-        let from_ms = sale.from_ms.unwrap_or(0).max(time.start);
-        let sale_ms = sale.until_ms.unwrap_or(u64::MAX).min(time.end).saturating_sub(from_ms);
-        *durations.entry(sale.price).or_default() += sale_ms;
+    if let Some(promotion) = promotion.filter(|promotion| promotion.price < regular) {
+        let from_ms = promotion.from_ms.unwrap_or(0).max(time.start);
+        let sale_ms = promotion.until_ms.unwrap_or(u64::MAX).min(time.end).saturating_sub(from_ms);
+        *durations.entry(promotion.price).or_default() += sale_ms;
         regular_ms -= sale_ms;
     }
     *durations.entry(regular).or_default() += regular_ms;
@@ -68,10 +68,10 @@ mod tests {
     }
 
     /// The prior price of a book that costs 20.00 now. Each change has its age in milliseconds.
-    fn prior(sale: Option<SalePrice>, changes: &[(u64, Former)], days_ahead: u64) -> String {
+    fn prior(promotion: Option<Promotion>, changes: &[(u64, Former)], days_ahead: u64) -> String {
         let mut book = ItemState::unknown(crate::ItemId(1));
         book.cost.value = price("20");
-        book.sale.value = sale;
+        book.sale.value = promotion;
         let change = |&(age_ms, former)| PriceChange { at_ms: NOW_MS - age_ms, former };
         let changes: Vec<_> = changes.iter().map(change).collect();
         prior_price(&book, &changes, NOW_MS + days_ahead * DAY_MS, NOW_MS).to_string()
@@ -86,10 +86,10 @@ mod tests {
     #[test]
     fn an_earlier_sale_counts_on_its_days() {
         let (from_ms, until_ms) = (Some(NOW_MS - 14 * DAY_MS), Some(NOW_MS - 7 * DAY_MS));
-        let sale = SalePrice { price: price("18"), from_ms, until_ms, prior: None };
-        assert_eq!([0, 23].map(|days| prior(Some(sale), &[], days)), ["18.00", "20.00"]);
-        assert_eq!(prior(None, &[(8 * DAY_MS, Former::Sale(Some(sale)))], 0), "18.00");
-        assert_eq!(prior(None, &[(15 * DAY_MS, Former::Sale(Some(sale)))], 0), "20.00");
+        let promotion = Promotion { price: price("18"), from_ms, until_ms, prior: None };
+        assert_eq!([0, 23].map(|days| prior(Some(promotion), &[], days)), ["18.00", "20.00"]);
+        assert_eq!(prior(None, &[(8 * DAY_MS, Former::Sale(Some(promotion)))], 0), "18.00");
+        assert_eq!(prior(None, &[(15 * DAY_MS, Former::Sale(Some(promotion)))], 0), "20.00");
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::DateOrder;
 use super::columns::Places;
-use super::times::{self, SaleTime};
+use super::times::{self, RowTime};
 use crate::plain_table::plain;
 use crate::source::Row;
 use crate::values::{self, currency};
@@ -46,13 +46,13 @@ pub enum RowFault {
 }
 
 /// A line that has no key yet. It may have more copies than an order can.
-pub(super) struct Sale {
+pub(super) struct TillRow {
     pub(super) day: Date,
     pub(super) line: TillLine,
 }
 
 /// Returns `None` for a row that has no code and is no sale, such as the day's total.
-pub(super) fn read(row: &Row, places: &Places, options: &RowOptions<'_>) -> Result<Option<Sale>, RowFault> {
+pub(super) fn read(row: &Row, places: &Places, options: &RowOptions<'_>) -> Result<Option<TillRow>, RowFault> {
     let has_stray_cells = row.cells.iter().skip(places.width).any(|cell| !cell.trim().is_empty());
     if has_stray_cells || !row.whole && row.cells.len() < places.width {
         return Err(RowFault::Width);
@@ -75,14 +75,14 @@ fn read_sale(
     cell: impl Fn(Option<usize>) -> String,
     places: &Places,
     options: &RowOptions<'_>,
-) -> Result<Sale, RowFault> {
+) -> Result<TillRow, RowFault> {
     let receipt = number(&cell(Some(places.receipt)))?;
     if receipt.is_empty() {
         return Err(RowFault::NoReceipt);
     }
     let (date, time) = (cell(Some(places.date)), cell(places.time));
     let written = || format!("{date} {time}").trim().to_owned();
-    let SaleTime { day, at_ms, until_ms } =
+    let RowTime { day, at_ms, until_ms } =
         times::read(&date, &time, options.date_order, options.zone).ok_or_else(|| RowFault::Time(written()))?;
     if at_ms > options.now_ms + MAX_AHEAD_MS {
         return Err(RowFault::Future(written()));
@@ -112,7 +112,7 @@ fn read_sale(
     let price =
         Money::from_cents((cents + copies / 2) / copies).map_err(|_| RowFault::Price(cell(Some(places.amount))))?;
     line.price = round_price(price, options.currency);
-    Ok(Sale { day, line })
+    Ok(TillRow { day, line })
 }
 
 /// Returns a code in one form, however a spreadsheet has saved it.

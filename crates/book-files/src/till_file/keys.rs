@@ -3,7 +3,7 @@
 //! Two equal rows on one receipt are two copies. If the same receipt comes again further down, overlapping files have been pasted
 //! together, and its rows count once.
 
-use super::row::Sale;
+use super::row::TillRow;
 use domain::Quantity;
 use domain::calendar::Date;
 use domain::till::TillLine;
@@ -30,7 +30,7 @@ impl Lines {
         self.rows_of_current.clear();
     }
 
-    pub(super) fn add(&mut self, Sale { day, line }: Sale) {
+    pub(super) fn add(&mut self, TillRow { day, line }: TillRow) {
         let receipt = (day, comparable(&line.receipt).to_owned());
         if self.current.as_ref() != Some(&receipt) {
             self.end_receipt();

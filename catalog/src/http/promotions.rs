@@ -2,7 +2,7 @@
 
 use super::AppState;
 use actix_web::web::{Data, Json};
-use domain::sale_price::history::{PERIOD_MS, prior_price};
+use domain::promotion::history::{PERIOD_MS, prior_price};
 use domain::{Cause, ChangeKind, ItemId, ItemState, Money, Problem};
 use futures::future::try_join_all;
 use serve::{Insider, Operator, Refusal, clock, input};
@@ -10,24 +10,24 @@ use std::collections::BTreeMap;
 use stock::Fields;
 use stock::command::Command;
 use wire::item::MAX_BOOKS;
-use wire::sale_price::{PriorPriceRequest, SaleChange, SaleRequest};
+use wire::promotion::{PriorPriceRequest, PromotionChange, PromotionRequest};
 
 /// Returns the new states of the books. Unknown books are ignored.
 pub(super) async fn set(
     _: Operator,
     app: Data<AppState>,
-    request: input::Json<SaleRequest>,
+    request: input::Json<PromotionRequest>,
 ) -> Result<Json<Vec<ItemState>>, Refusal> {
-    let SaleRequest { changes, by } = request.0;
+    let PromotionRequest { changes, by } = request.0;
     check_number(changes.len())?;
     for change in &changes {
-        app.currency.check_price("price", change.sale.map(|sale| sale.price))?;
+        app.currency.check_price("price", change.promotion.map(|promotion| promotion.price))?;
     }
     // Another catalog may have changed one of the books a moment ago.
     app.seller.read_all_journals(true).await.map_err(Refusal)?;
     let cause = Cause { by, way: ChangeKind::Edit };
-    let write = |&SaleChange { item, sale, unfixed_price }| {
-        let fields = Fields { sale: Some(sale), unfixed_price, ..Fields::default() };
+    let write = |&PromotionChange { item, promotion, unfixed_price }| {
+        let fields = Fields { sale: Some(promotion), unfixed_price, ..Fields::default() };
         app.peers.replica.execute(Command::Set { item, fields }.caused(cause.clone()))
     };
     try_join_all(changes.iter().map(write)).await?;

@@ -1,33 +1,34 @@
-//! Staff put books on sale, or end a sale.
+//! Staff put books on sale, or end a promotion.
 
-use domain::sale_price::SalePrice;
+use domain::promotion::Promotion;
 use domain::{ItemId, OperatorName};
 use serde::{Deserialize, Serialize};
 
-/// Asks for the lowest price of each book in the 30 days before a sale.
+/// Asks for the lowest price of each book in the 30 days before a promotion.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PriorPriceRequest {
     pub books: Vec<ItemId>,
-    /// The first moment of the sale in Unix milliseconds; `None` if it begins at once.
+    /// The first moment of the promotion in Unix milliseconds; `None` if it begins at once.
     pub start_ms: Option<u64>,
 }
 
-/// The new sale of a book.
+/// The new promotion of a book.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct SaleChange {
+pub struct PromotionChange {
     pub item: ItemId,
-    /// `None` ends the book's sale.
-    pub sale: Option<SalePrice>,
+    /// `None` ends the book's promotion.
+    #[serde(rename = "sale")]
+    pub promotion: Option<Promotion>,
     /// The new value of "Price is not fixed", if that changes too.
     pub unfixed_price: Option<bool>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct SaleRequest {
+pub struct PromotionRequest {
     /// At most [`MAX_BOOKS`](crate::item::MAX_BOOKS).
-    pub changes: Vec<SaleChange>,
+    pub changes: Vec<PromotionChange>,
     pub by: OperatorName,
 }

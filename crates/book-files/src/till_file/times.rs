@@ -7,7 +7,7 @@ use domain::calendar::{Date, Zone, parse_day};
 const DAY_SECONDS: f64 = 86_400.0;
 
 /// When a sale happened: its day as the file names it, and its first and last possible moment in Unix milliseconds.
-pub(super) struct SaleTime {
+pub(super) struct RowTime {
     pub(super) day: Date,
     pub(super) at_ms: u64,
     pub(super) until_ms: u64,
@@ -19,13 +19,13 @@ pub fn parse_moment(text: &str, zone: &Zone) -> Option<u64> {
 }
 
 /// Reads the cell of a date, which may include the time, and that of a time, which may be empty.
-pub(super) fn read(date: &str, time: &str, order: Option<DateOrder>, zone: &Zone) -> Option<SaleTime> {
+pub(super) fn read(date: &str, time: &str, order: Option<DateOrder>, zone: &Zone) -> Option<RowTime> {
     let (date, own_time) = split(date);
     let day = read_day(&date, order)?;
     // A workbook gives a time of day an arbitrary date.
     let time = if time.is_empty() { own_time } else { time_alone(time) };
     if time.is_empty() {
-        return Some(SaleTime { day, at_ms: zone.start_ms(day), until_ms: zone.end_ms(day).checked_sub(1)? });
+        return Some(RowTime { day, at_ms: zone.start_ms(day), until_ms: zone.end_ms(day).checked_sub(1)? });
     }
     let at_ms = match read_clock(&time)? {
         (clock, None) => zone.moment_ms(day, clock)?,
@@ -34,7 +34,7 @@ pub(super) fn read(date: &str, time: &str, order: Option<DateOrder>, zone: &Zone
         }
     };
     // The seconds may be missing.
-    Some(SaleTime { day, at_ms, until_ms: at_ms - at_ms % 60_000 + 59_999 })
+    Some(RowTime { day, at_ms, until_ms: at_ms - at_ms % 60_000 + 59_999 })
 }
 
 /// Reads the day in a cell, and ignores its time. `evidence` is that of the cell's column.

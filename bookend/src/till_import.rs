@@ -17,7 +17,7 @@ const TIMEOUT: Duration = Duration::from_mins(10);
 const COLUMNS: [&str; 9] = ["receipt", "date", "time", "barcode", "sku", "name", "quantity", "price", "total"];
 
 #[derive(clap::Args)]
-pub(crate) struct TillSalesArgs {
+pub(crate) struct TillImportArgs {
     /// The file, with a row for each item on a receipt
     file: PathBuf,
     /// Only show what would happen
@@ -71,7 +71,7 @@ struct BadRow {
     reason: String,
 }
 
-pub(crate) async fn import(shop: &Shop, arguments: &TillSalesArgs) -> Result<ExitCode, Fatal> {
+pub(crate) async fn import(shop: &Shop, arguments: &TillImportArgs) -> Result<ExitCode, Fatal> {
     let file = Bytes::from(std::fs::read(&arguments.file).map_err(failed_at(&arguments.file))?);
     let roster = shop.roster()?;
     let mut all = send(shop, &roster, &arguments.path(None), &file).await?;
@@ -83,7 +83,7 @@ pub(crate) async fn import(shop: &Shop, arguments: &TillSalesArgs) -> Result<Exi
     Ok(if all.bad > 0 || all.postponed > 0 { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }
 
-impl TillSalesArgs {
+impl TillImportArgs {
     fn path(&self, cursor: Option<&str>) -> String {
         let options = [
             ("preview", self.check.then_some("true")),

@@ -8,19 +8,19 @@ const HEADER: &str = "Receipt,Date,ISBN,Qty,Price\n";
 /// 2027-02-01 00:00 UTC.
 const NOW_MS: u64 = 1_801_440_000_000;
 
-fn read_with(text: &str, is_tax_added: bool) -> SalesLines {
-    let table = SalesTable::read(text.as_bytes()).expect("a table");
+fn read_with(text: &str, is_tax_added: bool) -> TillLines {
+    let table = TillTable::read(text.as_bytes()).expect("a table");
     let columns = table.square_columns().unwrap_or_else(|| table.likely_columns());
     let zone: Zone = "Europe/Berlin".parse().expect("a zone");
     let date_order = Some(DateOrder::DayFirst);
     table.lines(&columns, &RowOptions { zone: &zone, currency: "€", is_tax_added, date_order, now_ms: NOW_MS })
 }
 
-fn read(rows: &str) -> SalesLines {
+fn read(rows: &str) -> TillLines {
     read_with(&format!("{HEADER}{rows}"), false)
 }
 
-fn keys(lines: &SalesLines) -> std::collections::BTreeSet<&str> {
+fn keys(lines: &TillLines) -> std::collections::BTreeSet<&str> {
     assert_eq!(lines.faults, []);
     lines.lines.iter().map(|line| line.key.as_str()).collect()
 }
@@ -134,7 +134,7 @@ fn bad_rows_name_their_cell() {
 
 #[test]
 fn tells_sales_from_stock() {
-    let is_sales = |header: &str| lists_sales(&header.trim().split(',').map(String::from).collect::<Vec<_>>());
+    let is_sales = |header: &str| is_from_till(&header.trim().split(',').map(String::from).collect::<Vec<_>>());
     assert!(is_sales(SQUARE) && is_sales(HEADER) && is_sales("Item Name,SKU,Items Sold,Gross Sales"));
     assert!(is_sales("Belegnummer,Datum,Uhrzeit,EAN,Menge,Preis"));
     assert!(!is_sales("ISBN,Title,Qty,Price,Date") && !is_sales("Belegnummer,Datum,EAN,Menge,Preis"));

@@ -57,7 +57,7 @@ const TOTAL: &[&str] = &["linetotal", "netsales", "nettotal", "gesamtpreis", "po
 /// The name of each column in a file; empty if the file lacks it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct SalesColumns {
+pub struct TillColumns {
     pub receipt: String,
     /// The day, with or without the time.
     pub date: String,
@@ -73,7 +73,7 @@ pub struct SalesColumns {
     pub total: String,
 }
 
-impl SalesColumns {
+impl TillColumns {
     pub(super) fn square() -> Self {
         Self {
             receipt: "Transaction ID".into(),
@@ -119,7 +119,7 @@ impl SalesColumns {
 }
 
 /// Whether a header is that of a till's sales, be it by receipt or summed up by article.
-pub(crate) fn lists_sales(header: &[String]) -> bool {
+pub(crate) fn is_from_till(header: &[String]) -> bool {
     let has = |names: &[&str]| position(header, names).is_some();
     let has_receipts = has(RECEIPT) && has(DATE) || has(DOCUMENT) && has(TIME);
     has(QUANTITY) && (has_receipts || has(&["netsales", "grosssales"]))
@@ -145,10 +145,10 @@ pub(super) struct Places {
 
 impl Places {
     /// `None` if the header lacks a column, or a required one is not chosen.
-    pub(super) fn find(columns: &SalesColumns, header: &[String]) -> Option<Self> {
+    pub(super) fn find(columns: &TillColumns, header: &[String]) -> Option<Self> {
         let place =
             |name: &str| header.iter().position(|own| !name.is_empty() && own.eq_ignore_ascii_case(name.trim()));
-        let is_square = *columns == SalesColumns::square();
+        let is_square = *columns == TillColumns::square();
         // Square has added the column GTIN only lately.
         let is_complete = columns.chosen().all(|name| place(name).is_some() || is_square && name == columns.barcode);
         let is_total = !columns.total.is_empty();

@@ -1,0 +1,73 @@
+//! Decides the sale price that a book gets when staff put it on sale.
+
+use domain::promotion::{Days, Promotion, PromotionRules};
+use domain::{ItemState, Money};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Markdown {
+    Percent(u8),
+    Price(Money),
+}
+
+impl Markdown {
+    /// A book that is given away is more often a slip than a promotion.
+    pub const MAX_PERCENT: u8 = 99;
+}
+
+/// A promotion as staff ask for it.
+#[derive(Clone, Debug)]
+pub struct PromotionTerms {
+    pub markdown: Markdown,
+    pub days: Days,
+    pub rules: PromotionRules,
+    /// The smallest coin, in cents.
+    pub unit: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PromotionDecision {
+    Reduced(Promotion),
+    /// The book has a fixed price, so it gets less than the percentage.
+    Capped(Promotion),
+    /// The book has a fixed price, and must cost at least this.
+    FixedPrice(Money),
+    /// The price would not be below the regular one.
+    NoSaving,
+}
+
+impl PromotionDecision {
+    pub const fn promotion(self) -> Option<Promotion> {
+        match self {
+            Self::Reduced(promotion) | Self::Capped(promotion) => Some(promotion),
+            Self::FixedPrice(_) | Self::NoSaving => None,
+        }
+    }
+}
+
+impl PromotionTerms {
+    /// `prior` is the book's lowest price in the 30 days before the promotion.
+    pub fn decide(&self, book: &ItemState, prior: Money, now_ms: u64) -> PromotionDecision {
+        let lowest = self.rules.cap.lowest_price(book, self.unit);
+        let (price, is_capped) = match self.markdown {
+            Markdown::Percent(percent) => {
+                let is_capped = self.rules.cap.percent_for(book).is_some_and(|cap| cap < percent);
+                (self.rules.cap.reduced_price(book, percent, self.unit), is_capped)
+            }
+            Markdown::Price(price) if price < lowest => return PromotionDecision::FixedPrice(lowest),
+            Markdown::Price(price) => (price, false),
+        };
+        let mut promotion = self.rules.promotion(price, self.days, prior, now_ms);
+        // A promotion that only gets another last day is still the same one, so its own price is not the prior one.
+        if let Some(running) =
+            book.running_promotion(now_ms).filter(|running| running.price == price && promotion.from_ms.is_none())
+        {
+            promotion.prior = promotion.prior.map(|prior| running.prior.unwrap_or(prior));
+        }
+        match (price < book.cost.value, is_capped) {
+            (true, false) => PromotionDecision::Reduced(promotion),
+            (true, true) => PromotionDecision::Capped(promotion),
+            (false, true) => PromotionDecision::FixedPrice(lowest),
+            (false, false) => PromotionDecision::NoSaving,
+        }
+    }
+}
