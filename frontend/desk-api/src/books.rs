@@ -9,12 +9,11 @@ use super::docs::{ISBN, choice, managing, text};
 use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, MAX_QUERY_LENGTH, limit, wrong_cursor};
 use super::prices::price;
 use super::respond;
-use actix_web::HttpResponse;
-use actix_web::web::{Data, Path};
+use crate::ApiResult;
+use actix_web::web::Path;
 use domain::{ItemId, ItemState, Problem, ProblemKind, shortfall};
 use serde::Deserialize;
 use serde_json::json;
-use serve::Refusal;
 use serve::endpoint::{Endpoint, at};
 use serve::input::{Json, Query};
 use session::Seen;
@@ -81,7 +80,7 @@ async fn body(shop: &Shop, book: ItemState) -> Result<DeskBook, Problem> {
 }
 
 /// Answers with a book that the request may have changed, so a failure to read its stock does not say that nothing happened.
-pub(super) async fn respond_with(shop: &Shop, book: ItemState) -> Result<HttpResponse, Refusal> {
+pub(super) async fn respond_with(shop: &Shop, book: ItemState) -> ApiResult {
     Ok(respond(&body(shop, book).await.map_err(|problem| Problem { definite: false, ..problem })?, false))
 }
 
@@ -96,7 +95,7 @@ struct BooksQuery {
     cursor: Option<String>,
 }
 
-async fn list(_: ManagerToken, shop: Data<Shop>, Query(query): Query<BooksQuery>) -> Result<HttpResponse, Refusal> {
+async fn list(ManagerToken(shop, _): ManagerToken, Query(query): Query<BooksQuery>) -> ApiResult {
     let size = limit(query.limit)?;
     let cursor: Option<u32> = query.cursor.map(|cursor| cursor.parse()).transpose().map_err(|_| wrong_cursor())?;
     let inventory = &shop.stock.inventory;
@@ -142,15 +141,11 @@ async fn list(_: ManagerToken, shop: Data<Shop>, Query(query): Query<BooksQuery>
     Ok(respond(&DeskBooks { books: with_stock(&shop, &books).await?, next: next.map(|next| next.to_string()) }, false))
 }
 
-async fn show(_: ManagerToken, shop: Data<Shop>, item: Path<String>) -> Result<HttpResponse, Refusal> {
+async fn show(ManagerToken(shop, _): ManagerToken, item: Path<String>) -> ApiResult {
     Ok(respond(&body(&shop, load(&shop, &item).await?).await?, false))
 }
 
-async fn add(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
-    Json(new): Json<NewDeskBook>,
-) -> Result<HttpResponse, Refusal> {
+async fn add(ManagerToken(shop, by): ManagerToken, Json(new): Json<NewDeskBook>) -> ApiResult {
     let price = price(&shop, "price_cents", new.price_cents)?;
     if new.copies.is_some_and(|copies| copies > MAX_COPIES) {
         return Err(Problem::invalid("copies", format!("copies must be from 0 to {MAX_COPIES}.")).into());
@@ -164,29 +159,23 @@ async fn add(
 }
 
 async fn change(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     item: Path<String>,
     Json(changes): Json<BookDetails>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let edit = BookEdit { details: changes.read()?, item: load(&shop, &item).await?.id, by };
     respond_with(&shop, shop.stock.inventory.edit_book(&edit).await?).await
 }
 
-async fn archive(token: ManagerToken, shop: Data<Shop>, item: Path<String>) -> Result<HttpResponse, Refusal> {
-    set_archived(token, &shop, &item, true).await
+async fn archive(token: ManagerToken, item: Path<String>) -> ApiResult {
+    set_archived(token, &item, true).await
 }
 
-async fn bring_back(token: ManagerToken, shop: Data<Shop>, item: Path<String>) -> Result<HttpResponse, Refusal> {
-    set_archived(token, &shop, &item, false).await
+async fn bring_back(token: ManagerToken, item: Path<String>) -> ApiResult {
+    set_archived(token, &item, false).await
 }
 
-async fn set_archived(
-    ManagerToken(by): ManagerToken,
-    shop: &Shop,
-    item: &str,
-    archived: bool,
-) -> Result<HttpResponse, Refusal> {
+async fn set_archived(ManagerToken(shop, by): ManagerToken, item: &str, archived: bool) -> ApiResult {
     let books = BookSelection::Ids(vec![load(shop, item).await?.id]);
     shop.stock.inventory.set_archived(books, archived, &by).await?;
     respond_with(shop, load(shop, item).await?).await

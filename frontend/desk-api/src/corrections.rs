@@ -3,14 +3,13 @@
 use super::bodies::{whole, whole_or_null};
 use super::docs::{WRONG_MEDIA_TYPE, changing};
 use super::order::{changed, load};
-use actix_web::HttpResponse;
-use actix_web::web::{Data, Path};
+use crate::ApiResult;
+use actix_web::web::Path;
 use domain::correction::{Credit, CreditReason, ReissueReason, RemovalReason};
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::{ItemId, Money, NotValid, OperatorName, Problem, ProblemKind};
 use serde::{Deserialize, Serialize};
-use serve::Refusal;
 use serve::input::Json;
 use shop::Shop;
 use shop::orders::corrections::{Correction, InvoiceChanges};
@@ -119,22 +118,16 @@ impl DeskCredit {
     }
 }
 
-async fn correct(
-    shop: &Shop,
-    number: &str,
-    correction: Correction,
-    by: &OperatorName,
-) -> Result<HttpResponse, Refusal> {
+async fn correct(shop: &Shop, number: &str, correction: Correction, by: &OperatorName) -> ApiResult {
     let order = load(shop, number).await?;
     changed(shop, Box::pin(shop.orders.correct(&order, &correction, by)).await).await
 }
 
 pub(super) async fn reissue(
-    AccountantToken(by): AccountantToken,
-    shop: Data<Shop>,
+    AccountantToken(shop, by): AccountantToken,
     number: Path<String>,
     Json(body): Json<NewInvoice>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let NewInvoice { replaces, recipient, vat_number, rates, exemption, reason } = body;
     let rates = rates
         .iter()
@@ -155,11 +148,10 @@ pub(super) async fn reissue(
 }
 
 pub(super) async fn credit(
-    AccountantToken(by): AccountantToken,
-    shop: Data<Shop>,
+    AccountantToken(shop, by): AccountantToken,
     number: Path<String>,
     Json(body): Json<NewCredit>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let amount = Money::from_cents(body.amount_cents.into())
         .map_err(|_| Problem::invalid("amount_cents", "amount_cents must be from 1 to 1000000000."))?;
     let credit =
@@ -168,11 +160,10 @@ pub(super) async fn credit(
 }
 
 pub(super) async fn cancel_line(
-    SellerToken(by): SellerToken,
-    shop: Data<Shop>,
+    SellerToken(shop, by): SellerToken,
     number: Path<String>,
     Json(body): Json<LineCancellation>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let rest = Remainder { item: ItemId(body.item), copies: body.remaining };
     correct(&shop, &number, Correction::Removal { rest, reason: body.reason, form: None }, &by).await
 }

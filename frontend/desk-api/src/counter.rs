@@ -3,13 +3,12 @@
 use super::bodies::{BookLine, BookLines, DeskOrder, ReceivedBook, ReceivedBooks};
 use super::prices::price;
 use super::respond;
-use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
+use crate::ApiResult;
+use actix_web::HttpRequest;
 use domain::code::Code;
 use domain::sale::{Basket, Line};
 use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, NotValid, OperatorName, Problem, ProblemKind, offers};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
-use serve::Refusal;
 use serve::input::Json;
 use serve::params::idempotency_key;
 use session::Seen;
@@ -190,11 +189,10 @@ fn basket(books: BTreeMap<ItemId, u32>) -> Result<Basket, NotValid> {
 
 /// Sells books that a customer takes along.
 pub(super) async fn hand_over(
-    SellerToken(by): SellerToken,
-    shop: Data<Shop>,
+    SellerToken(shop, by): SellerToken,
     request: HttpRequest,
     Json(BookLines { lines }): Json<BookLines>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let key = key(&request, &by)?;
     if lines.iter().any(|line| line.price_cents.is_some()) {
         manager(&request).await?;
@@ -210,11 +208,10 @@ pub(super) async fn hand_over(
 
 /// Adds delivered copies to the stock.
 pub(super) async fn receive(
-    SellerToken(by): SellerToken,
-    shop: Data<Shop>,
+    SellerToken(shop, by): SellerToken,
     request: HttpRequest,
     Json(BookLines { lines }): Json<BookLines>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let key = key(&request, &by)?;
     if let Some(index) = lines.iter().position(|line| line.price_cents.is_some()) {
         return Err(Problem::invalid(&format!("lines[{index}].price_cents"), "A delivery sets no prices.").into());

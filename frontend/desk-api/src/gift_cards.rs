@@ -4,8 +4,9 @@ use super::bodies::whole;
 use super::counter::key;
 use super::docs::{WRONG_MEDIA_TYPE, managing, text};
 use super::respond;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::ApiResult;
+use actix_web::HttpRequest;
+use actix_web::web::Path;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceId, BalanceRefusal, CardOrigin, DrawId};
 use domain::gift_card::CardCode;
@@ -13,9 +14,9 @@ use domain::money::check_price;
 use domain::{Money, Problem, ProblemKind};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use serve::clock;
 use serve::endpoint::{Endpoint, at};
 use serve::input::Json;
-use serve::{Refusal, clock};
 use shop::Shop;
 use utoipa::ToSchema;
 use uuid::Uuid;
@@ -173,11 +174,10 @@ fn cents(shop: &Shop, field: &'static str, cents: u32) -> Result<u64, Problem> {
 }
 
 async fn issue(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     request: HttpRequest,
     Json(NewGiftCard { amount_cents, origin }): Json<NewGiftCard>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let cents = cents(&shop, "amount_cents", amount_cents)?;
     if !CardOrigin::BY_HAND.contains(&origin) {
         return Err(Problem::invalid("origin", "origin must be sold, store-credit or replacement.").into());
@@ -186,18 +186,17 @@ async fn issue(
     Ok(respond(&DeskGiftCard { code: Some(card.code.reveal()), ..changed(&shop, card.id).await? }, false))
 }
 
-async fn check(_: ManagerToken, shop: Data<Shop>, Json(check): Json<GiftCardCheck>) -> Result<HttpResponse, Refusal> {
+async fn check(ManagerToken(shop, _): ManagerToken, Json(check): Json<GiftCardCheck>) -> ApiResult {
     let code: CardCode = check.code.parse().map_err(|_| no_card())?;
     Ok(respond(&body(&shop, shop.gift_cards.keys.card_id(&code)).await?, false))
 }
 
 async fn spend(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     id: Path<String>,
     request: HttpRequest,
     Json(payment): Json<GiftCardPayment>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let (cents, key) = (cents(&shop, "amount_cents", payment.amount_cents)?, key(&request, &by)?);
     let id = load(&shop, &id).await?.id;
     let draw = shop.gift_cards.spend(id, cents, &key, &by).await.map_err(Problem::from)?;
@@ -205,23 +204,17 @@ async fn spend(
 }
 
 async fn refund(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     id: Path<String>,
     Json(refund): Json<GiftCardRefund>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let total_cents = cents(&shop, "total_cents", refund.total_cents)?;
     let card = load(&shop, &id).await?;
     shop.gift_cards.refund(&card, DrawId(refund.payment), total_cents, &by).await.map_err(Problem::from)?;
     Ok(respond(&changed(&shop, card.id).await?, false))
 }
 
-async fn block(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
-    id: Path<String>,
-    Json(block): Json<GiftCardBlock>,
-) -> Result<HttpResponse, Refusal> {
+async fn block(ManagerToken(shop, by): ManagerToken, id: Path<String>, Json(block): Json<GiftCardBlock>) -> ApiResult {
     let id = load(&shop, &id).await?.id;
     shop.gift_cards.set_blocked(id, block.blocked, &by).await.map_err(Problem::from)?;
     Ok(respond(&changed(&shop, id).await?, false))

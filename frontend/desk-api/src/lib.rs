@@ -18,9 +18,12 @@ pub use docs::SCHEMAS;
 
 use actix_web::HttpResponse;
 use serde::Serialize;
+use serve::Refusal;
 use serve::endpoint::{Endpoint, at};
 use web::headers::NOT_KEPT;
 use web::visitor;
+
+type ApiResult = Result<HttpResponse, Refusal>;
 
 /// Maximum size of a request with books, in bytes.
 const LINES_BYTES: usize = 256 * 1024;

@@ -3,14 +3,12 @@
 use super::bodies::{DeskOrder, DeskOrders, OrderChanges};
 use super::counter::{Purpose, find_book};
 use super::respond;
-use actix_web::HttpResponse;
-use actix_web::web::Data;
+use crate::ApiResult;
 use domain::calendar::{Date, parse_day};
 use domain::{Fulfilment, ItemId, NotValid, Problem};
 use futures::{StreamExt as _, stream};
 use order_rules::report::Period;
 use serde::Deserialize;
-use serve::Refusal;
 use serve::input::Query;
 use shop::Shop;
 use shop::order_reader::listing::{
@@ -103,11 +101,7 @@ pub(super) fn wrong_cursor() -> Problem {
 }
 
 /// Lists or searches orders.
-pub(super) async fn orders(
-    _: ReaderToken,
-    shop: Data<Shop>,
-    Query(query): Query<OrdersQuery>,
-) -> Result<HttpResponse, Refusal> {
+pub(super) async fn orders(ReaderToken(shop): ReaderToken, Query(query): Query<OrdersQuery>) -> ApiResult {
     let size = limit(query.limit)?;
     let filter = query.filter(&shop).await?;
     let cursor = query.cursor.as_deref();
@@ -156,11 +150,7 @@ async fn search(
 }
 
 /// Lists the orders that are new or have changed since a cursor.
-pub(super) async fn changes(
-    _: ReaderToken,
-    shop: Data<Shop>,
-    Query(query): Query<ChangesQuery>,
-) -> Result<HttpResponse, Refusal> {
+pub(super) async fn changes(ReaderToken(shop): ReaderToken, Query(query): Query<ChangesQuery>) -> ApiResult {
     let cursor: ChangeCursor = query
         .cursor
         .parse()

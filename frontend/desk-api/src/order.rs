@@ -2,8 +2,9 @@
 
 use super::bodies::{DeskOrder, NewPayment, Packing, Shipment};
 use super::respond;
+use crate::ApiResult;
 use actix_web::http::header::ContentDisposition;
-use actix_web::web::{Bytes, Data, Path};
+use actix_web::web::{Bytes, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::booking::{Booking, Direction};
 use domain::money::has_decimals;
@@ -12,7 +13,6 @@ use domain::tracking::Tracking;
 use domain::{Fulfilment, Money, OperatorName, Problem, ProblemKind};
 use order_rules::step_obstacle::{StepObstacle, Warning, step_obstacle};
 use serde::de::DeserializeOwned;
-use serve::Refusal;
 use serve::input::{Json, parse_json};
 use shop::Shop;
 use shop::order_reader::OrderLookupError;
@@ -35,7 +35,7 @@ fn optional<T: DeserializeOwned + Default>(body: &Bytes) -> Result<T, Problem> {
 }
 
 /// Answers with the changed order.
-pub(super) async fn changed(shop: &Shop, result: Result<Order, Problem>) -> Result<HttpResponse, Refusal> {
+pub(super) async fn changed(shop: &Shop, result: Result<Order, Problem>) -> ApiResult {
     let order = result.map_err(|problem| match problem.kind {
         ProblemKind::OrderChanged => {
             Problem { detail: "The order has changed since you fetched it. Fetch it again.".into(), ..problem }
@@ -83,17 +83,13 @@ async fn advance(
     }
 }
 
-pub(super) async fn show(_: ReaderToken, shop: Data<Shop>, number: Path<String>) -> Result<HttpResponse, Refusal> {
+pub(super) async fn show(ReaderToken(shop): ReaderToken, number: Path<String>) -> ApiResult {
     let order = load(&shop, &number).await?;
     Ok(respond(&DeskOrder::load(&shop, order).await, false))
 }
 
 /// Returns the PDF file of an invoice or a credit note.
-pub(super) async fn document(
-    _: ReaderToken,
-    shop: Data<Shop>,
-    path: Path<(String, String)>,
-) -> Result<HttpResponse, Refusal> {
+pub(super) async fn document(ReaderToken(shop): ReaderToken, path: Path<(String, String)>) -> ApiResult {
     let (number, document) = path.into_inner();
     let text = shop.orders.documents.document_text(&load(&shop, &number).await?, &document).await?;
     let file = text.to_pdf().await.map_err(|_| {
@@ -108,24 +104,14 @@ pub(super) async fn document(
         .body(file))
 }
 
-pub(super) async fn pack(
-    SellerToken(by): SellerToken,
-    shop: Data<Shop>,
-    number: Path<String>,
-    body: Bytes,
-) -> Result<HttpResponse, Refusal> {
+pub(super) async fn pack(SellerToken(shop, by): SellerToken, number: Path<String>, body: Bytes) -> ApiResult {
     let Packing { copies } = optional(&body)?;
     let order = load(&shop, &number).await?;
     let step = StaffStep { shown_copies: copies, ..StaffStep::new(&order, &by) };
     changed(&shop, advance(&shop, step, Fulfilment::Packed, None).await).await
 }
 
-pub(super) async fn ship(
-    SellerToken(by): SellerToken,
-    shop: Data<Shop>,
-    number: Path<String>,
-    body: Bytes,
-) -> Result<HttpResponse, Refusal> {
+pub(super) async fn ship(SellerToken(shop, by): SellerToken, number: Path<String>, body: Bytes) -> ApiResult {
     let shipment: Shipment = optional(&body)?;
     let tracking = tracking(&shipment)?;
     let order = load(&shop, &number).await?;
@@ -145,23 +131,18 @@ fn tracking(shipment: &Shipment) -> Result<Option<Tracking>, Problem> {
     }
 }
 
-pub(super) async fn cancel(
-    SellerToken(by): SellerToken,
-    shop: Data<Shop>,
-    number: Path<String>,
-) -> Result<HttpResponse, Refusal> {
+pub(super) async fn cancel(SellerToken(shop, by): SellerToken, number: Path<String>) -> ApiResult {
     let order = load(&shop, &number).await?;
     changed(&shop, advance(&shop, StaffStep::new(&order, &by), Fulfilment::Cancelled, None).await).await
 }
 
 /// Records a payment.
 pub(super) async fn pay(
-    SellerToken(by): SellerToken,
-    shop: Data<Shop>,
+    SellerToken(shop, by): SellerToken,
     number: Path<String>,
     request: HttpRequest,
     Json(payment): Json<NewPayment>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     book(&shop, &number, &request, Direction::Payment, payment, &by).await
 }
 
@@ -173,7 +154,7 @@ pub(super) async fn book(
     direction: Direction,
     NewPayment { before, amount_cents: cents, method, allow_excess }: NewPayment,
     by: &OperatorName,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let is_whole = has_decimals(&shop.currency) || cents.is_multiple_of(100);
     if cents == 0 || cents > Money::MAX_CENTS || !is_whole {
         let detail = "amount_cents must be from 1 to 1000000000, and a multiple of 100 in a currency without decimals.";

@@ -4,15 +4,14 @@ use super::bodies::{whole, whole_or_null};
 use super::books::{about_book, load, respond_with};
 use super::lists::day;
 use super::order::not_allowed;
-use actix_web::HttpResponse;
-use actix_web::web::{Data, Path};
+use crate::ApiResult;
+use actix_web::web::Path;
 use domain::money::{check_price, smallest_coin};
 use domain::promotion::{Days, Promotion};
 use domain::{ItemState, Money, OperatorName, Problem, ProblemKind};
 use pricing::{Markdown, PromotionDecision, PromotionTerms};
 use serde::Deserialize;
 use serde_json::json;
-use serve::Refusal;
 use serve::endpoint::{Endpoint, at};
 use serve::input::Json;
 use shop::Shop;
@@ -81,12 +80,7 @@ pub(super) fn price(shop: &Shop, field: &str, cents: u32) -> Result<Money, Probl
     price.ok_or_else(|| Problem::invalid(field, detail()))
 }
 
-async fn set_price(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
-    item: Path<String>,
-    Json(body): Json<NewPrice>,
-) -> Result<HttpResponse, Refusal> {
+async fn set_price(ManagerToken(shop, by): ManagerToken, item: Path<String>, Json(body): Json<NewPrice>) -> ApiResult {
     let price = price(&shop, "price_cents", body.price_cents)?;
     let book = load(&shop, &item).await?;
     if book.cost.value.differs_tenfold(price) && !body.allow_jump {
@@ -118,11 +112,10 @@ impl NewPromotion {
 }
 
 async fn set_promotion(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     item: Path<String>,
     Json(body): Json<NewPromotion>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let terms = body.terms(&shop).await?;
     let book = load(&shop, &item).await?;
     let sale = match shop.stock.inventory.plan_promotion(std::slice::from_ref(&book), &terms).await?.pop() {
@@ -141,20 +134,11 @@ async fn set_promotion(
     save_promotion(&shop, book, Some(sale), &by).await
 }
 
-async fn end_promotion(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
-    item: Path<String>,
-) -> Result<HttpResponse, Refusal> {
+async fn end_promotion(ManagerToken(shop, by): ManagerToken, item: Path<String>) -> ApiResult {
     save_promotion(&shop, load(&shop, &item).await?, None, &by).await
 }
 
-async fn save_promotion(
-    shop: &Shop,
-    book: ItemState,
-    promotion: Option<Promotion>,
-    by: &OperatorName,
-) -> Result<HttpResponse, Refusal> {
+async fn save_promotion(shop: &Shop, book: ItemState, promotion: Option<Promotion>, by: &OperatorName) -> ApiResult {
     let change = PromotionChange { item: book.id, promotion, unfixed_price: None };
     respond_with(shop, shop.stock.inventory.set_promotions(vec![change], by).await?.pop().unwrap_or(book)).await
 }

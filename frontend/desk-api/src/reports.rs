@@ -1,13 +1,12 @@
 //! Downloads of the desk's reports.
 
 use super::docs::{choice, managing, text};
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::ApiResult;
+use actix_web::HttpRequest;
+use actix_web::web::Path;
 use desk::reports::files;
 use domain::ProblemKind;
-use serve::Refusal;
 use serve::endpoint::{Endpoint, at};
-use shop::Shop;
 use web::bearer::ManagerToken;
 use web::openapi::{Described, part, query};
 
@@ -15,12 +14,7 @@ pub(super) fn endpoint() -> Endpoint {
     at("/desk/reports/{file}").get(download).operator().described(describe)
 }
 
-async fn download(
-    _: ManagerToken,
-    shop: Data<Shop>,
-    file: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, Refusal> {
+async fn download(ManagerToken(shop, _): ManagerToken, file: Path<String>, request: HttpRequest) -> ApiResult {
     Ok(files::respond(shop, &file, &request, ::text::ENGLISH).await?)
 }
 

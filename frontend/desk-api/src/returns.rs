@@ -3,8 +3,9 @@
 use super::bodies::{NewPayment, whole};
 use super::docs::{NO_ORDER, example_order, managing, number};
 use super::order::{book, changed, load, not_allowed};
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::ApiResult;
+use actix_web::HttpRequest;
+use actix_web::web::Path;
 use domain::booking::Direction;
 use domain::event::{Disposal, EventKind, Return};
 use domain::{ItemId, Money, Problem, ProblemKind, Quantity};
@@ -12,10 +13,8 @@ use order_rules::events::returnable;
 use order_rules::withdrawals::keepable_delivery;
 use serde::Deserialize;
 use serde_json::json;
-use serve::Refusal;
 use serve::endpoint::{Endpoint, at};
 use serve::input::Json;
-use shop::Shop;
 use utoipa::ToSchema;
 use web::bearer::ManagerToken;
 use web::openapi::{Described, json_body_of};
@@ -62,11 +61,10 @@ pub(crate) struct NewReturn {
 }
 
 async fn take_back(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     number: Path<String>,
     Json(body): Json<NewReturn>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     let quantity = Quantity::try_from(u64::from(body.quantity));
     let quantity = quantity.map_err(|error| Problem::invalid("quantity", format!("quantity: {error}.")))?;
     let order = load(&shop, &number).await?;
@@ -94,12 +92,11 @@ async fn take_back(
 }
 
 async fn refund(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     number: Path<String>,
     request: HttpRequest,
     Json(refund): Json<NewPayment>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     book(&shop, &number, &request, Direction::Refund, refund, &by).await
 }
 

@@ -3,15 +3,14 @@
 use super::bodies::{whole, whole_or_null};
 use super::books::{about_book, load, respond_with};
 use super::counter::key;
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::ApiResult;
+use actix_web::HttpRequest;
+use actix_web::web::Path;
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use serde_json::json;
-use serve::Refusal;
 use serve::endpoint::{Endpoint, at};
 use serve::input::Json;
-use shop::Shop;
 use shop::buying::counter::MAX_COPIES;
 use shop::common::derived_key;
 use utoipa::ToSchema;
@@ -58,12 +57,11 @@ pub(crate) struct StockCount {
 }
 
 async fn correct(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     item: Path<String>,
     request: HttpRequest,
     Json(StockCorrection { copies }): Json<StockCorrection>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     if !(1..=u64::from(MAX_COPIES)).contains(&copies.unsigned_abs()) {
         return Err(Problem::invalid(
             "copies",
@@ -77,12 +75,11 @@ async fn correct(
 }
 
 async fn count(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
+    ManagerToken(shop, by): ManagerToken,
     item: Path<String>,
     request: HttpRequest,
     Json(StockCount { counted, expected }): Json<StockCount>,
-) -> Result<HttpResponse, Refusal> {
+) -> ApiResult {
     if counted > MAX_COPIES {
         return Err(Problem::invalid("counted", format!("counted must be from 0 to {MAX_COPIES}.")).into());
     }

@@ -3,19 +3,18 @@
 use super::docs::{choice, managing, text};
 use super::lists::wrong_cursor;
 use super::respond;
+use crate::ApiResult;
 use ::text::ENGLISH;
-use actix_web::HttpResponse;
-use actix_web::web::{Bytes, Data, block};
+use actix_web::web::{Bytes, block};
 use book_files::till_file::{DateOrder, TillColumns, TillTable, parse_moment};
 use desk::till::{MAX_FILE_BYTES, wording};
 use domain::calendar::Zone;
 use domain::till::TillLine;
 use domain::{Problem, ProblemKind};
 use serde::{Deserialize, Serialize};
+use serve::clock;
 use serve::endpoint::{Endpoint, at};
 use serve::input::Query;
-use serve::{Refusal, clock};
-use shop::Shop;
 use shop::till::{FileChoices, LineOutcome, Tally, Unclear};
 use utoipa::ToSchema;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
@@ -142,12 +141,7 @@ fn question(zone: &Zone, line: &TillLine, outcome: &LineOutcome) -> Option<TillQ
     Some(TillQuestion { receipt: line.receipt.clone(), article: wording::article(line).into(), reason })
 }
 
-async fn import(
-    ManagerToken(by): ManagerToken,
-    shop: Data<Shop>,
-    Query(query): Query<TillQuery>,
-    body: Bytes,
-) -> Result<HttpResponse, Refusal> {
+async fn import(ManagerToken(shop, by): ManagerToken, Query(query): Query<TillQuery>, body: Bytes) -> ApiResult {
     let (till, zone) = (&shop.till, shop.settings.loaded().await.map_err(Problem::from)?.zone().clone());
     let is_preview = query.preview;
     let start =

@@ -16,7 +16,7 @@ use crate::books::refusal;
 use actix_web::http::StatusCode;
 use askama::Template;
 use desk::access::{Desk, Seller, SellerForm, needs_administrator};
-use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::code::Code;
 use domain::tax::TaxClass;
 use domain::{BookField, Condition, Format, Isbn, ItemId, ItemState, Problem};
@@ -117,7 +117,7 @@ impl<'a> BookForm<'a> {
     fn new(desk: &'a Desk, values: Values) -> Result<Self, Problem> {
         let is_of_seller = !desk.is_administrator();
         let edited = desk.request.match_info().get("id");
-        if is_of_seller && (edited.is_some() || !desk.shop.settings.current().sellers_may_add_copies()) {
+        if is_of_seller && (edited.is_some() || !desk.settings().sellers_may_add_copies()) {
             return Err(needs_administrator());
         }
         let edited = edited.map(parse_book_id).transpose()?;
@@ -188,9 +188,7 @@ impl<'a> BookForm<'a> {
             BookField::Supply | BookField::Expected | BookField::OnSale | BookField::StockOnly if self.is_of_seller => {
                 false
             }
-            BookField::UnfixedPrice => {
-                !self.is_of_seller && self.desk.shop.settings.current().discount_cap().0.is_some()
-            }
+            BookField::UnfixedPrice => !self.is_of_seller && self.desk.settings().discount_cap().0.is_some(),
             BookField::Price => self.edited.is_none(),
             BookField::Units => self.edited.is_none() && self.next().is_none(),
             _ => true,
@@ -227,7 +225,7 @@ impl<'a> BookForm<'a> {
                 ("half", texts.used_books().condition_hint(), Control::from_choices(grades.collect(), value))
             }
             BookField::Supply => {
-                let settings = self.desk.shop.settings.current();
+                let settings = self.desk.settings();
                 let mut names: Vec<&str> = settings.suppliers().iter().map(|supplier| supplier.name.as_str()).collect();
                 names.push(domain::supply::NO_SUPPLIER);
                 // A book that names a supplier by a former name keeps that, so that saving the form changes nothing.
@@ -272,9 +270,8 @@ impl<'a> BookForm<'a> {
             None => words.new_book(),
         };
         let cards = CARDS.map(|card| {
-            let is_asked = |field| {
-                field != BookField::Manufacturer || self.desk.shop.settings.current().has_duty(Duty::Manufacturer)
-            };
+            let is_asked =
+                |field| field != BookField::Manufacturer || self.desk.settings().has_duty(Duty::Manufacturer);
             let fields =
                 card.iter().filter(|field| self.has(**field) && is_asked(**field)).map(|field| self.field(*field));
             Fields::new(texts, fields.collect(), errors)
@@ -333,7 +330,7 @@ fn is_scanning_page(href: &str) -> bool {
 /// Returns the classes of the shop, the default first, and the book's own if the settings do not have it.
 fn tax_class_options(desk: &Desk, current: &str) -> Vec<Choice> {
     let mut classes = vec![TaxClass::default()];
-    for class in desk.shop.settings.current().tax_classes().into_iter().chain(current.parse().ok()) {
+    for class in desk.settings().tax_classes().into_iter().chain(current.parse().ok()) {
         if !classes.contains(&class) {
             classes.push(class);
         }
@@ -434,7 +431,7 @@ pub(super) async fn show(Seller(desk): Seller) -> PageResult {
         let price = texts.money(book.cost.value.cents().into(), &shop.currency);
         (book.id, format!("{} · {} · {price}", texts.offer_title(book), book.sku.value))
     });
-    Ok(private_page(StatusCode::OK, &BookFormPage { last, lookup, ..form.page(errors.as_slice()) }))
+    ok_page(&BookFormPage { last, lookup, ..form.page(errors.as_slice()) })
 }
 
 pub(super) async fn save(SellerForm(desk, values): SellerForm<Values>) -> PageResult {

@@ -223,7 +223,7 @@ impl Row {
             number: state.number(),
             topic: text::desk_topic(&state.topic.value).to_owned(),
             shelf: state.shelf().to_owned(),
-            price: desk.texts.money(state.cost.value.cents().into(), &desk.shop.currency),
+            price: desk.money(state.cost.value.cents().into()),
             promotion: PromotionWords::from_book(desk, state),
             count: state.count(),
         }

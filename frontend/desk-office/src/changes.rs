@@ -7,7 +7,7 @@ use actix_web::web::Bytes;
 use askama::Template;
 use desk::access::{Administrator, Desk};
 use desk::csv;
-use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::calendar::Zone;
 use domain::change::{Change, ChangePlace, Changed};
 use domain::csv::Dialect;
@@ -96,13 +96,11 @@ pub(super) async fn list(Administrator(desk): Administrator) -> PageResult {
         later: before.is_some(),
         changes: changes
             .into_iter()
-            .map(|change| {
-                Row::from_change(change, desk.texts, &desk.shop.currency, desk.shop.settings.current().zone())
-            })
+            .map(|change| Row::from_change(change, desk.texts, &desk.shop.currency, desk.settings().zone()))
             .collect(),
         ..empty
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Returns the page without any changes.

@@ -7,7 +7,7 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::Problem;
 use domain::calendar::Date;
 use domain::discount::CodeName;
@@ -66,10 +66,10 @@ struct Row {
 impl Row {
     fn new(desk: &Desk, code: &DiscountCode, uses: Option<u64>) -> Self {
         let texts = desk.texts;
-        let (words, today) = (texts.desk_discounts(), desk.shop.settings.current().today());
+        let (words, today) = (texts.desk_discounts(), desk.settings().today());
         let mut conditions = form::scope_name(desk, &code.scope);
         if !code.minimum.is_zero() {
-            let minimum = texts.money(code.minimum.cents().into(), &desk.shop.currency);
+            let minimum = desk.money(code.minimum.cents().into());
             conditions = format!("{conditions} · {}: {minimum}", words.minimum());
         }
         let uses = uses.zip(code.max_uses.map(u64::from));
@@ -98,7 +98,7 @@ impl Row {
 
 /// Returns the address that enters a code for a customer.
 fn link(desk: &Desk, name: &CodeName) -> String {
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let path = format!("/cart?code={}", encode(name.as_str()).replace("%2D", "-"));
     if settings.url().is_empty() {
         visitor::origin(&desk.request).unwrap_or_default() + &path
@@ -135,7 +135,7 @@ pub(crate) async fn list(Administrator(desk): Administrator) -> PageResult {
         rows,
         legal_notes: legal_notes(&shop.settings.current(), desk.texts, &shop.currency),
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 #[derive(Deserialize)]
@@ -163,7 +163,7 @@ pub(crate) async fn edit(Administrator(desk): Administrator) -> PageResult {
 pub(crate) async fn save(AdministratorForm(desk, form): AdministratorForm<CodeForm>) -> PageResult {
     let former = form.former.parse::<CodeName>().ok();
     // Staff can edit or bring back a code that has expired.
-    let earliest = if former.is_some() { Date::MIN } else { desk.shop.settings.current().today() };
+    let earliest = if former.is_some() { Date::MIN } else { desk.settings().today() };
     let errors = match form.read(desk.texts, &desk.shop.currency, earliest) {
         Err(errors) => Ok(errors),
         Ok(code) => match desk.shop.buying.codes.save(&code, former.as_ref()).await {
@@ -196,7 +196,7 @@ async fn render(desk: &Desk, form: &CodeForm, errors: Result<Vec<Error>, Problem
         former: &form.former,
         fields: Fields::new(texts, form.fields(desk).await, &errors),
         errors,
-        legal_notes: legal_notes(&desk.shop.settings.current(), texts, &desk.shop.currency),
+        legal_notes: legal_notes(&desk.settings(), texts, &desk.shop.currency),
     };
     private_page(status, &page)
 }

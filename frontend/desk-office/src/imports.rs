@@ -17,7 +17,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Path};
 use askama::Template;
 use book_files::Mapping;
-use desk::access::{Administrator, AdministratorEvents, AdministratorForm, AdministratorUpload, Desk, NoFields};
+use desk::access::{Administrator, AdministratorEvents, AdministratorForm, AdministratorUpload, Desk};
 use desk::csv;
 use desk::page::{DeskFrame, Notice, PageResult, Section};
 use domain::{Problem, ProblemKind};
@@ -75,7 +75,7 @@ impl Listed {
                 (supplier, false) => texts.supplier_lists().list_of(supplier),
             },
             who: status.options.by.to_string(),
-            when: texts.moment(status.began_ms, desk.shop.settings.current().zone()),
+            when: texts.moment(status.began_ms, desk.settings().zone()),
             state: state(texts, status),
         }
     }
@@ -97,7 +97,7 @@ fn href(catalog: &str, id: Uuid) -> String {
 
 /// Returns the content of a new form.
 fn new_form(desk: &Desk) -> ImportOptions {
-    let country = desk.shop.settings.current().country().map(|country| country.to_string()).unwrap_or_default();
+    let country = desk.settings().country().map(|country| country.to_string()).unwrap_or_default();
     ImportOptions { by: desk.who().clone(), country, check_only: true, ..ImportOptions::default() }
 }
 
@@ -132,7 +132,7 @@ async fn page(desk: &Desk, options: ImportOptions, refused: Option<Problem>) -> 
             },
         options,
         encodings: encodings::choices(texts),
-        suppliers: desk.shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
+        suppliers: desk.settings().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
         most_mib: MAX_BYTES >> 20,
         imports: imports.iter().map(|(catalog, status)| Listed::from_status(desk, catalog, status)).collect(),
     };
@@ -171,10 +171,7 @@ async fn import_page(desk: &Desk, (catalog, id): (&str, Uuid), refused: Option<P
     private_page(refused.as_ref().map_or(StatusCode::OK, status_of), &page)
 }
 
-pub(super) async fn cancel(
-    AdministratorForm(desk, _): AdministratorForm<NoFields>,
-    place: Path<(String, String)>,
-) -> PageResult {
+pub(super) async fn cancel(AdministratorForm(desk, _): AdministratorForm, place: Path<(String, String)>) -> PageResult {
     let (catalog, id) = parse_place(&desk, &place)?;
     desk.shop.books.imports.cancel(catalog, id).await.map_err(|problem| back(&desk, problem))?;
     tracing::info!(operator = desk.session.name(), who = %desk.who(), catalog, %id, "an import was cancelled at the desk");
@@ -186,10 +183,7 @@ fn has_ended(status: &Status) -> bool {
     status.phase.is_over() && !status.is_being_undone() && !status.covers.is_running || status.phase == Phase::Columns
 }
 
-pub(super) async fn undo(
-    AdministratorForm(desk, _): AdministratorForm<NoFields>,
-    place: Path<(String, String)>,
-) -> PageResult {
+pub(super) async fn undo(AdministratorForm(desk, _): AdministratorForm, place: Path<(String, String)>) -> PageResult {
     let (catalog, id) = parse_place(&desk, &place)?;
     desk.shop.books.imports.undo(catalog, id, desk.who()).await.map_err(|problem| back(&desk, problem))?;
     Ok(see_other(&href(catalog, id)))

@@ -2,16 +2,14 @@
 
 use crate::books::archive::parse_ids;
 use actix_web::HttpResponse;
-use actix_web::http::StatusCode;
 use actix_web::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION};
 use actix_web::web::block;
 use askama::Template;
 use desk::access::Seller;
-use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use document_text::labels::{Label, Paper, write_pdf};
 use domain::{ItemId, Problem, ProblemKind};
 use serde::Deserialize;
-use web::page::private_page;
 
 const MAX_LABELS: usize = 500;
 
@@ -79,5 +77,5 @@ pub(super) async fn show(Seller(desk): Seller) -> PageResult {
         }
     }
     let frame = desk.frame(Section::Books, words.labels());
-    Ok(private_page(StatusCode::OK, &LabelsPage { frame, notice, books: query.books, rows, print }))
+    ok_page(&LabelsPage { frame, notice, books: query.books, rows, print })
 }

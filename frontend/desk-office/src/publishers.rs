@@ -155,7 +155,7 @@ fn render(desk: &Desk, contact: PublisherContact, census: Census, errors: Vec<Er
         notice: (desk.request.query_string() == "saved").then(|| Notice::done(texts.desk().saved())),
         fields: Fields::new(texts, fields, &errors),
         errors,
-        can_tick: census.is_complete() && !desk.shop.settings.current().checklist_marks().has(Mark::ManufacturersNamed),
+        can_tick: census.is_complete() && !desk.settings().checklist_marks().has(Mark::ManufacturersNamed),
         census,
     };
     private_page(status, &page)

@@ -187,7 +187,7 @@ fn address_after(submission: &Submission, draft: &Draft) -> String {
 }
 
 async fn mail_the_shop(desk: &Desk, draft: &Draft) -> Notice {
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let mut notice = match test_mail::send_test_mail(desk, settings.text(Setting::Email)).await {
         Ok(()) => Notice::done(desk.texts.desk_settings().test_sent()),
         Err(reason) => Notice::refusal(format!("{} {reason}", desk.texts.desk().saved())),

@@ -3,8 +3,8 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm, Desk, NoFields};
-use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk::access::{Administrator, AdministratorForm, Desk};
+use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use operations::alarms::{Description, Overview, PAGE, Receiver, Receivers};
 use serde::Deserialize;
 use serve::clock::ClockJump;
@@ -56,7 +56,7 @@ impl AlarmsPage {
     fn new(desk: &Desk, receivers: Receivers) -> Self {
         let texts = desk.texts;
         let words = texts.alarms();
-        let settings = desk.shop.settings.current();
+        let settings = desk.settings();
         let Overview { faults, sales } = desk.operations().alarms.overview(texts);
         let with_time = |fault: Description| {
             let since = texts.moment(fault.since_ms, settings.zone()).shown;
@@ -101,11 +101,11 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> HttpResponse {
     private_page(StatusCode::OK, &AlarmsPage::new(&desk, receivers))
 }
 
-pub(crate) async fn send_test(AdministratorForm(desk, _): AdministratorForm<NoFields>) -> PageResult {
+pub(crate) async fn send_test(AdministratorForm(desk, _): AdministratorForm) -> PageResult {
     let results = Box::pin(desk.operations().alarms.send_test(desk.texts, &desk.who().to_string())).await;
-    let notices = test_notices(desk.texts, desk.shop.settings.current().text(Setting::Email), &results);
+    let notices = test_notices(desk.texts, desk.settings().text(Setting::Email), &results);
     let page = AlarmsPage { notices, ..AlarmsPage::new(&desk, results) };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// The confirmation of the jump that the page has shown.

@@ -10,12 +10,11 @@ use crate::System;
 use crate::recent_counters::Counts;
 use crate::replicas::tier_name;
 use crate::rights::Rights;
-use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use askama::Template;
 use cluster::ReplicaName;
 use desk::access::{AdministratorEvents, Desk, Seller};
-use desk::page::{DeskFrame, PageResult, Section};
+use desk::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::{ItemId, Problem};
 use drawing::{Curve, Map};
 use operations::Operations;
@@ -26,7 +25,7 @@ use spread::Spread;
 use std::collections::BTreeMap;
 use text::Texts;
 use web::events::{LiveUpdate, event, going_on, no_place};
-use web::page::{private_page, see_other, title_of};
+use web::page::{see_other, title_of};
 use web::visitor;
 use wire::readiness::JournalDetail;
 use wire::retirement::StrandedAlarm;
@@ -174,15 +173,12 @@ pub(crate) async fn show(Seller(desk): Seller, system: Data<System>) -> PageResu
     }
     let book = PictureQuery::read(&desk)?;
     let query = book.map_or_else(String::new, |book| format!("?book={book}"));
-    Ok(private_page(
-        StatusCode::OK,
-        &PicturePage {
-            frame: desk.frame(Section::System, desk.texts.desk().system()),
-            book: book.map_or_else(String::new, |book| book.to_string()),
-            events: format!("/desk/events{query}"),
-            picture: Picture::load(&system, desk.operations(), desk.texts, book).await,
-        },
-    ))
+    ok_page(&PicturePage {
+        frame: desk.frame(Section::System, desk.texts.desk().system()),
+        book: book.map_or_else(String::new, |book| book.to_string()),
+        events: format!("/desk/events{query}"),
+        picture: Picture::load(&system, desk.operations(), desk.texts, book).await,
+    })
 }
 
 /// Streams the drawing until the operator's session ends.

@@ -6,12 +6,11 @@ pub(crate) mod change;
 
 use crate::System;
 use crate::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
-use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
 use desk::access::{Administrator, AdministratorEvents, Desk};
-use desk::page::{DeskFrame, PageResult, Section};
+use desk::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use serve::Fleet;
@@ -19,7 +18,6 @@ use shop::system::census::ReplicaStatus;
 use shop::system::health::{MachineText, Replica, describe_machines, for_operators};
 use text::{Link, Texts};
 use web::events::{LiveUpdate, event, going_on, no_place};
-use web::page::private_page;
 use web::visitor;
 use wire::cart::Layouts;
 use wire::retirement::Stranded;
@@ -138,7 +136,7 @@ pub(crate) async fn list(Administrator(desk): Administrator, system: Data<System
         wrong: written.err(),
         stranded: system.clients.catalogs.stranded().await.ok(),
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Returns the layouts of the cart tier, if the replica belongs to it.
@@ -188,7 +186,7 @@ pub(crate) async fn show(Administrator(desk): Administrator, system: Data<System
         links,
         name,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Streams the replica's progress until the operator's session ends.

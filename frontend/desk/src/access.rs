@@ -16,10 +16,12 @@ use operations::Operations;
 use serde::de::DeserializeOwned;
 use serve::input::{Form, parse_pairs};
 use serve::{ErrorStyle, clock};
+use settings::ShopSettings;
 use shop::Shop;
 use shop::people::accounts::staff::{self as staff_accounts, Role};
 use shop::people::staff_sessions::{COOKIE, OperatorSession};
 use std::future::{Ready, ready};
+use std::sync::Arc;
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::see_other;
@@ -49,6 +51,15 @@ impl Desk {
     /// Whether the session is still valid. A stream of events outlasts the check of its request.
     pub fn is_signed_in(&self) -> bool {
         role(&self.shop, &self.session).is_some()
+    }
+
+    pub fn settings(&self) -> Arc<ShopSettings> {
+        self.shop.settings.current()
+    }
+
+    /// Formats an amount in the shop's currency and the operator's language.
+    pub fn money(&self, cents: u64) -> String {
+        self.texts.money(cents, &self.shop.currency)
     }
 
     /// Parses the query string.
@@ -83,9 +94,9 @@ pub struct Administrator(pub Desk);
 pub struct AdministratorEvents(pub Desk);
 
 /// A seller's form with the session's token. `T` has the other fields.
-pub struct SellerForm<T>(pub Desk, pub T);
+pub struct SellerForm<T = NoFields>(pub Desk, pub T);
 
-pub struct AdministratorForm<T>(pub Desk, pub T);
+pub struct AdministratorForm<T = NoFields>(pub Desk, pub T);
 
 /// A seller's form with files. Only its token is read yet; the handler streams the rest.
 pub struct SellerUpload<R = CommonRules>(pub Desk, pub Upload<R>);

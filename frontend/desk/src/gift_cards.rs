@@ -8,8 +8,7 @@ pub(crate) mod report;
 pub(crate) mod wording;
 
 use crate::access::{Desk, Seller, SellerForm, needs_administrator};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use askama::Template;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceId, CardOrigin};
@@ -69,9 +68,9 @@ impl CardRow {
             id: history.id,
             ending: card.ending.to_string(),
             origin: wording::origin(texts, card.origin),
-            day: texts.day(desk.shop.settings.current().zone().day(issued_ms)),
-            value: texts.money(card.cents, &desk.shop.currency),
-            balance: texts.money(history.balance.remaining_cents(), &desk.shop.currency),
+            day: texts.day(desk.settings().zone().day(issued_ms)),
+            value: desk.money(card.cents),
+            balance: desk.money(history.balance.remaining_cents()),
             state: wording::state(texts, history),
         })
     }
@@ -116,7 +115,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     let imported = query.imported.map(|count| Notice::done(words.was_imported(desk.texts.number(count))));
     let notice = imported.or_else(|| query.saved.then(|| Notice::done(words.amounts_saved())));
     let page = CardsPage::load(&desk, &query, CardsForm::default()).await?;
-    Ok(private_page(StatusCode::OK, &CardsPage { notice, ..page }))
+    ok_page(&CardsPage { notice, ..page })
 }
 
 impl CardsPage {
@@ -201,9 +200,7 @@ async fn issue(desk: &Desk, form: &mut CardsForm) -> Result<String, FormRefusal>
     let large_cents = if has_decimals(&desk.shop.currency) { LARGE_CENTS } else { LARGE_WHOLE_CENTS };
     if cents > large_cents && form.confirmed_amount != form.amount {
         form.confirmed_amount.clone_from(&form.amount);
-        return Err(FormRefusal::invalid(
-            texts.desk_gift_cards().large_amount(texts.money(cents, &desk.shop.currency)),
-        ));
+        return Err(FormRefusal::invalid(texts.desk_gift_cards().large_amount(desk.money(cents))));
     }
     let origin = form.origin.filter(|origin| CardOrigin::BY_HAND.contains(origin));
     let (origin, key) = origin.zip(form.key.parse::<Uuid>().ok()).ok_or_else(|| FormRefusal::incomplete(texts))?;

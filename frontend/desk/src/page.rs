@@ -2,17 +2,23 @@
 
 use crate::access::Desk;
 use crate::icons::Icon;
+use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use std::fmt::Display;
 use std::ops::Deref;
 use text::Texts;
 use web::failure::PageRefusal;
-use web::page::Frame;
+use web::page::{Frame, private_page};
 use web::visitor;
 
 /// What a handler returns. The middleware turns an error into a page.
 pub type PageResult = Result<HttpResponse, PageRefusal>;
+
+/// Shows a page with status 200.
+pub fn ok_page(page: &impl Template) -> PageResult {
+    Ok(private_page(StatusCode::OK, page))
+}
 
 /// An entry of the desk's menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -148,7 +148,7 @@ fn every_day(report: &Report, period: &Period) -> Vec<DaySales> {
 pub(super) async fn show(Administrator(desk): Administrator) -> PageResult {
     let texts = desk.texts;
     let query: ReportQuery = desk.query()?;
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let period = query.period(&settings);
     let (from, to) = match &period {
         Some(period) => (period.first.to_string(), period.last.to_string()),

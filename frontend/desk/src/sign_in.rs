@@ -2,7 +2,7 @@
 
 pub(crate) mod welcome;
 
-use crate::access::{Desk, NoFields, SellerForm};
+use crate::access::{Desk, SellerForm};
 use crate::page::{PageResult, plain_frame};
 use actix_web::http::StatusCode;
 use actix_web::http::header::{HeaderName, HeaderValue, RETRY_AFTER};
@@ -185,7 +185,7 @@ pub(crate) async fn sign_in(shop: Data<Shop>, request: HttpRequest, Form(form): 
 }
 
 /// Ends the session, also for copies of its cookie.
-pub(crate) async fn sign_out(SellerForm(desk, _): SellerForm<NoFields>) -> PageResult {
+pub(crate) async fn sign_out(SellerForm(desk, _): SellerForm) -> PageResult {
     desk.shop.people.staff.sign_outs.end(&desk.session).await;
     tracing::info!(operator = desk.session.name(), "signed out of the desk");
     Ok(visitor::with_cookie(see_other(PATH), &Gate::ended(visitor::is_https(&desk.request))))

@@ -70,7 +70,7 @@ pub(crate) struct Status {
 
 impl Status {
     pub(crate) fn new(desk: &Desk, state: &TillState) -> Self {
-        let moment = |at_ms| desk.texts.moment(at_ms, desk.shop.settings.current().zone()).shown;
+        let moment = |at_ms| desk.texts.moment(at_ms, desk.settings().zone()).shown;
         let age = |newest_ms: u64| {
             let minutes = clock::now_ms().saturating_sub(newest_ms) / MINUTE_MS;
             desk.texts.desk_till().newest_sale(moment(newest_ms), crate::today::waited(desk.texts, minutes))

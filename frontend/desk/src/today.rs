@@ -7,7 +7,7 @@ mod work;
 
 pub(crate) use work::waited;
 
-use crate::access::{AdministratorForm, NoFields, Seller};
+use crate::access::{AdministratorForm, Seller};
 use crate::page::{DeskFrame, PageResult, Section};
 use crate::reports::chart::Chart;
 use crate::reports::period::last_days;
@@ -114,7 +114,7 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
     private_page(StatusCode::OK, &page)
 }
 
-pub(super) async fn dismiss_restore(AdministratorForm(desk, _): AdministratorForm<NoFields>) -> PageResult {
+pub(super) async fn dismiss_restore(AdministratorForm(desk, _): AdministratorForm) -> PageResult {
     if let Some(notice) = &desk.shop.system.restore {
         notice.dismiss(desk.who()).await?;
     }

@@ -20,88 +20,62 @@ const NO_CORRECTIONS: &str =
 pub const ONLY_READS: &str = "This token can only read orders. Create one that can sell and pack at /desk/tokens.";
 pub const NO_MANAGER: &str = "Only a token with the role Manager can do this. Create one at /desk/tokens.";
 
-/// Proof that the caller may read orders.
-pub struct ReaderToken;
+/// Gives a handler the shop if the caller may read orders.
+pub struct ReaderToken(pub Data<Shop>);
 
-/// Proof that the caller may sell and change orders, with the name under which that is recorded.
-pub struct SellerToken(pub OperatorName);
+/// The caller may sell and change orders. That is recorded under this name.
+pub struct SellerToken(pub Data<Shop>, pub OperatorName);
 
-impl FromRequest for ReaderToken {
-    type Error = Refusal;
-    type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
+/// The caller may also correct invoices.
+pub struct AccountantToken(pub Data<Shop>, pub OperatorName);
 
-    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let request = request.clone();
-        Box::pin(async move { authenticate(&request).await.map(|_| Self).map_err(Refusal) })
-    }
-}
+/// The caller may also change books and stock, record returns and refunds, and download reports.
+pub struct ManagerToken(pub Data<Shop>, pub OperatorName);
 
-impl FromRequest for SellerToken {
-    type Error = Refusal;
-    type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
+macro_rules! extractor {
+    ($name:ident, $check:ident, $new:expr) => {
+        impl FromRequest for $name {
+            type Error = Refusal;
+            type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
 
-    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let request = request.clone();
-        Box::pin(async move { seller(&request).await.map_err(Refusal) })
-    }
-}
-
-/// Proof that the caller may correct invoices.
-#[derive(Debug)]
-pub struct AccountantToken(pub OperatorName);
-
-impl FromRequest for AccountantToken {
-    type Error = Refusal;
-    type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
-
-    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let request = request.clone();
-        Box::pin(async move {
-            match authenticate(&request).await? {
-                (author, TokenRole::Accountant | TokenRole::Manager) => Ok(Self(author)),
-                (_, TokenRole::Reader | TokenRole::Seller) => {
-                    Err(Problem::definite(403, ProblemKind::WrongRole, NO_CORRECTIONS).into())
-                }
+            fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+                let shop = request.app_data::<Data<Shop>>().expect("the API's routes have the shop").clone();
+                let request = request.clone();
+                Box::pin(async move { Ok($new(shop, $check(&request).await?)) })
             }
-        })
-    }
+        }
+    };
 }
 
-/// Proof that the caller may change books and stock, record returns and refunds, and download reports.
-#[derive(Debug)]
-pub struct ManagerToken(pub OperatorName);
+extractor!(ReaderToken, authenticate, |shop, _| Self(shop));
+extractor!(SellerToken, seller, Self);
+extractor!(AccountantToken, accountant, Self);
+extractor!(ManagerToken, manager, Self);
 
-impl FromRequest for ManagerToken {
-    type Error = Refusal;
-    type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
-
-    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let request = request.clone();
-        Box::pin(async move { manager(&request).await.map_err(Refusal) })
-    }
-}
-
-/// Identifies a caller that may do everything.
-///
-/// # Errors
-/// 401 without a valid token, and 403 with one of another role.
-pub async fn manager(request: &HttpRequest) -> Result<ManagerToken, Problem> {
+/// Identifies a caller that may sell. Fails with 401 without a valid token, and with 403 if it has another role.
+pub async fn seller(request: &HttpRequest) -> Result<OperatorName, Problem> {
     match authenticate(request).await? {
-        (author, TokenRole::Manager) => Ok(ManagerToken(author)),
-        (_, TokenRole::Reader | TokenRole::Seller | TokenRole::Accountant) => {
-            Err(Problem::definite(403, ProblemKind::WrongRole, NO_MANAGER))
+        (author, TokenRole::Seller | TokenRole::Accountant | TokenRole::Manager) => Ok(author),
+        (_, TokenRole::Reader) => Err(Problem::definite(403, ProblemKind::WrongRole, ONLY_READS)),
+    }
+}
+
+async fn accountant(request: &HttpRequest) -> Result<OperatorName, Problem> {
+    match authenticate(request).await? {
+        (author, TokenRole::Accountant | TokenRole::Manager) => Ok(author),
+        (_, TokenRole::Reader | TokenRole::Seller) => {
+            Err(Problem::definite(403, ProblemKind::WrongRole, NO_CORRECTIONS))
         }
     }
 }
 
-/// Identifies a caller that may sell.
-///
-/// # Errors
-/// 401 without a valid token, and 403 with one that only reads.
-pub async fn seller(request: &HttpRequest) -> Result<SellerToken, Problem> {
+/// Like [`seller`], for a caller that may do everything.
+pub async fn manager(request: &HttpRequest) -> Result<OperatorName, Problem> {
     match authenticate(request).await? {
-        (author, TokenRole::Seller | TokenRole::Accountant | TokenRole::Manager) => Ok(SellerToken(author)),
-        (_, TokenRole::Reader) => Err(Problem::definite(403, ProblemKind::WrongRole, ONLY_READS)),
+        (author, TokenRole::Manager) => Ok(author),
+        (_, TokenRole::Reader | TokenRole::Seller | TokenRole::Accountant) => {
+            Err(Problem::definite(403, ProblemKind::WrongRole, NO_MANAGER))
+        }
     }
 }
 

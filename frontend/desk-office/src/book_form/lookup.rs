@@ -8,7 +8,7 @@ impl BookForm<'_> {
     /// Returns what the page says about the lookup; `None` if the form needs none.
     pub(super) async fn fill_from_library(&mut self) -> Option<String> {
         let isbn = self.isbn().filter(|_| self.edited.is_none() && self.text("title").is_empty())?;
-        let settings = self.desk.shop.settings.current();
+        let settings = self.desk.settings();
         let words = self.desk.texts.used_books();
         if !settings.looks_up_isbns() {
             return Some(words.lookup_off().into());

@@ -147,7 +147,7 @@ impl BookForm<'_> {
         let price = entry.price.to_string();
         let Some(stocked) = stocked.filter(|_| self.text("confirmed") != price) else { return Ok(entry) };
         let usual = stocked.original().cost.value;
-        let shown = texts.money(usual.cents().into(), &self.desk.shop.currency);
+        let shown = self.desk.money(usual.cents().into());
         let question = match stocked.new_book() {
             Some(_) if offers::is_far_above_new(entry.price, usual) => texts.used_books().far_above_new(shown),
             None if usual < entry.price && usual.differs_tenfold(entry.price) => {

@@ -3,7 +3,7 @@
 use super::{back, href, import_page, parse_place};
 use crate::pages;
 use actix_web::web::Path;
-use desk::access::{AdministratorForm, NoFields};
+use desk::access::AdministratorForm;
 use desk::page::PageResult;
 use domain::fold::slug;
 use domain::{Problem, ProblemKind};
@@ -56,7 +56,7 @@ pub(super) fn describe_tag(texts: Texts, tag: Tag) -> TagRow {
 }
 
 pub(crate) async fn fetch_covers(
-    AdministratorForm(desk, _): AdministratorForm<NoFields>,
+    AdministratorForm(desk, _): AdministratorForm,
     place: Path<(String, String)>,
 ) -> PageResult {
     let (catalog, id) = parse_place(&desk, &place)?;

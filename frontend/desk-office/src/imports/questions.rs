@@ -57,7 +57,7 @@ impl Answer {
 pub(super) fn choices(desk: &Desk, questions: &[Question], supplier: &str) -> Vec<RadioGroup> {
     let texts = desk.texts;
     let (words, lists) = (texts.desk_imports(), texts.supplier_lists());
-    let classes = desk.shop.settings.current().tax_classes();
+    let classes = desk.settings().tax_classes();
     let mut choices = Vec::new();
     for (place, question) in questions.iter().enumerate() {
         let choice = |question, details, options: &[(&str, &str)]| RadioGroup {
@@ -110,7 +110,7 @@ pub(super) fn choices(desk: &Desk, questions: &[Question], supplier: &str) -> Ve
             })),
             Question::PriceColumn { title, columns } => {
                 let answer = |(name, price): &(String, domain::Money)| {
-                    let price = texts.money(price.cents().into(), &desk.shop.currency);
+                    let price = desk.money(price.cents().into());
                     Answer::new(format!("{PRICE}{name}"), lists.price_answer(name, title, price))
                 };
                 let options = columns.iter().map(answer).collect();
@@ -159,7 +159,7 @@ fn author_choice(texts: Texts, columns: &[(String, Vec<String>)]) -> RadioGroup 
 
 fn vocabulary_choice(desk: &Desk, supplier: &str, column: &str, samples: &[Sample]) -> RadioGroup {
     let texts = desk.texts;
-    let (words, settings) = (texts.supplier_lists(), desk.shop.settings.current());
+    let (words, settings) = (texts.supplier_lists(), desk.settings());
     let soon = settings.supplier(supplier).map(|supplier| Expectation::By(supplier.delivery_day(&settings.now())));
     let promise = |promise| match promise {
         Promise::Soon => texts.wait_date(soon.unwrap_or(Expectation::NoDate)),

@@ -41,7 +41,7 @@ impl Row {
 impl PromotionWords {
     /// Describes the promotion that runs or is planned.
     pub(crate) fn from_book(desk: &Desk, book: &ItemState) -> Option<Self> {
-        let (settings, words) = (desk.shop.settings.current(), desk.texts.desk_discounts());
+        let (settings, words) = (desk.settings(), desk.texts.desk_discounts());
         let promotion = book.open_promotion(clock::now_ms())?;
         let mut described = Self::new(desk, book, promotion);
         described.notes.insert(0, desk.texts.days(promotion.days(settings.zone())));
@@ -63,7 +63,7 @@ impl PromotionWords {
         let described = match decision {
             PromotionDecision::Reduced(promotion) => Self::new(desk, book, promotion),
             PromotionDecision::Capped(promotion) => {
-                let cap = desk.shop.settings.current().discount_cap().0.map(|percent| words.capped(percent));
+                let cap = desk.settings().discount_cap().0.map(|percent| words.capped(percent));
                 Self { warning: cap, ..Self::new(desk, book, promotion) }
             }
             PromotionDecision::FixedPrice(lowest) => left_out(words.fixed(money(desk, lowest))),
@@ -86,5 +86,5 @@ impl PromotionWords {
 }
 
 fn money(desk: &Desk, price: Money) -> String {
-    desk.texts.money(price.cents().into(), &desk.shop.currency)
+    desk.money(price.cents().into())
 }

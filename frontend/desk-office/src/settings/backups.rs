@@ -6,13 +6,12 @@ mod picture;
 use super::offsite::OffsiteSection;
 use actix_web::HttpResponse;
 use actix_web::body::SizedStream;
-use actix_web::http::StatusCode;
 use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
 use actix_web::web::Path;
 use askama::Template;
 use desk::access::{Administrator, AdministratorEvents, AdministratorForm};
 use desk::backup_warnings::{PATH, warnings};
-use desk::page::{DeskFrame, PageResult, Section};
+use desk::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::Problem;
 use domain::note::Note;
 use futures::TryStreamExt as _;
@@ -24,7 +23,7 @@ use shop::admin::checklist_marks::add_mark;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::headers::NOT_KEPT;
-use web::page::{private_page, see_other};
+use web::page::see_other;
 use web::visitor;
 
 #[derive(Template)]
@@ -65,7 +64,7 @@ pub(crate) async fn show(Administrator(desk): Administrator, Query(query): Query
         picture: Picture::new(&desk, backups, query.started.is_some()),
         is_confirmed: settings.is_ok_and(|settings| settings.checklist_marks().has(Mark::BackedUp)),
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 pub(crate) async fn start(AdministratorForm(desk, form): AdministratorForm<StartForm>) -> PageResult {

@@ -1,17 +1,16 @@
 //! `/desk/settings/checklist`, which has the checklist also while Today does not show it.
 
 use super::store_failure;
-use actix_web::http::StatusCode;
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, PageResult, Section};
+use desk::page::{DeskFrame, PageResult, Section, ok_page};
 use desk::setup::Checklist;
 use domain::Problem;
 use serde::Deserialize;
 use settings::SaveError;
 use settings::checklist::Mark;
 use shop::admin::checklist_marks::set_mark;
-use web::page::{private_page, see_other};
+use web::page::see_other;
 
 #[derive(Template)]
 #[template(path = "pages/desk/checklist.html")]
@@ -35,7 +34,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     let (checklist, _) = Checklist::read(&desk).await;
     let page =
         ChecklistPage { frame: desk.frame(Section::Settings, desk.texts.desk_settings().checklist_title()), checklist };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Sets or removes a mark.

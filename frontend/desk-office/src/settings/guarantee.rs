@@ -43,7 +43,7 @@ impl LanguageChoice {
 }
 
 fn render(desk: &Desk, status: StatusCode, notice: Option<Notice>) -> HttpResponse {
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let picture = |language| {
         (
             language,

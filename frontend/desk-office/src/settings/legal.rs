@@ -2,10 +2,9 @@
 
 use super::field::draft_field;
 use super::{Unsaved, save};
-use actix_web::http::StatusCode;
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use settings::duties::Duty;
@@ -57,13 +56,13 @@ struct LegalPage {
 impl LegalPage {
     fn new(desk: &Desk, setting: Setting, (draft, errors): (&Draft, &[SettingError])) -> Self {
         let field = draft_field(desk.texts, setting, draft, errors);
-        let title = desk.shop.settings.current().page_title(setting, desk.texts);
+        let title = desk.settings().page_title(setting, desk.texts);
         Self {
             frame: desk.frame(Section::Settings, title),
             name: setting.name(),
             baseline: draft.baseline.clone(),
             field: Field { name: "text".into(), label: title, ..field },
-            is_published: desk.shop.settings.current().pages().any(|page| page == setting),
+            is_published: desk.settings().pages().any(|page| page == setting),
             notice: None,
         }
     }
@@ -90,7 +89,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     let draft = desk.shop.settings.draft(&SettingsForm::default());
     let notice = (desk.request.query_string() == "saved").then(|| Notice::done(desk.texts.desk().saved()));
     let page = LegalPage::new(&desk, setting, (&draft, &[]));
-    Ok(private_page(StatusCode::OK, &LegalPage { notice, ..page }))
+    ok_page(&LegalPage { notice, ..page })
 }
 
 pub(crate) async fn change(

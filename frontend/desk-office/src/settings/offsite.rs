@@ -14,7 +14,7 @@ use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::backup_warnings::PATH as BACKUPS_PATH;
-use desk::page::{DeskFrame, PageResult, Section};
+use desk::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::Problem;
 use domain::note::Note;
 use operations::offsite_copy::{
@@ -108,7 +108,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     if !desk.operations().offsite.is_open_to_desk() && !matches!(desk.operations().offsite.setup(), Setup::Desk(_)) {
         return Ok(see_other(BACKUPS_PATH));
     }
-    Ok(private_page(StatusCode::OK, &first_page(&desk)))
+    ok_page(&first_page(&desk))
 }
 
 pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<OffsiteForm>) -> PageResult {

@@ -143,7 +143,7 @@ impl SettingsPage {
             baseline: entries.draft.baseline.clone(),
             is_joint: has_foreign_errors || entries.submission.is_joint || (sent.is_none() && has_entries),
             sections: sections.into(),
-            legal_texts: legal::links(&desk.shop.settings.current(), desk.texts),
+            legal_texts: legal::links(&desk.settings(), desk.texts),
             invalid_fields,
             has_conflicts: !entries.draft.conflicts.is_empty(),
             notice: None,
@@ -190,7 +190,7 @@ impl SectionView {
             notice: None,
         };
         let half = |setting| entries.field(texts, setting).with_class("half");
-        let has_duty = |duty| desk.shop.settings.current().has_duty(duty);
+        let has_duty = |duty| desk.settings().has_duty(duty);
         match section {
             SettingsSection::Shop => {
                 (view.fields, view.hidden) = shop_fields::fields(desk, entries, lock);
@@ -226,7 +226,7 @@ impl SectionView {
             SettingsSection::Mail => {
                 view.fields = mail_fields(entries, texts);
                 view.add_table(desk, Table::Mails, entries);
-                if desk.shop.settings.current().sender().is_some() {
+                if desk.settings().sender().is_some() {
                     view.alarms = desk.shop.mailer.alarms(texts);
                 }
             }
@@ -248,7 +248,7 @@ impl SectionView {
 
     fn add_tax(&mut self, desk: &Desk, entries: &Entries) {
         let texts = desk.texts;
-        let settings = desk.shop.settings.current();
+        let settings = desk.settings();
         self.fields = vec![tax_mode(entries, texts), entries.field(texts, Setting::TaxNumber).with_class("half")];
         self.add_table(desk, Table::Tax, entries);
         self.hidden.extend(entries.submission.has_questioned_rate.then(|| (RATE_QUESTIONED.to_owned(), String::new())));
@@ -261,7 +261,7 @@ impl SectionView {
     }
 
     fn add_table(&mut self, desk: &Desk, table: Table, entries: &Entries) {
-        self.table = TableView::new(table, entries, &desk.shop.settings.current(), &desk.shop.currency, desk.texts);
+        self.table = TableView::new(table, entries, &desk.settings(), &desk.shop.currency, desk.texts);
         if self.table.is_none() {
             let text = entries.field(desk.texts, table.setting());
             self.fields.push(Field { id: format!("{}-text", text.id), ..text });

@@ -37,7 +37,7 @@ pub(super) async fn check(desk: &Desk, form: &SettingsForm) -> (Notice, Vec<Sett
     let texts = desk.texts;
     let words = texts.desk_stripe();
     let typed = form.secret(Setting::StripeKey);
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let Some(key) = typed.as_deref().or_else(|| settings.stripe_key()) else {
         return (Notice::refusal(words.nothing_to_check()), Vec::new());
     };
@@ -70,7 +70,7 @@ pub(super) async fn obstacle(desk: &Desk, form: &SettingsForm) -> Result<Option<
     }
     // Another frontend may have changed the key a moment ago.
     desk.shop.settings.refresh().await;
-    if desk.shop.settings.current().stripe_key() == key.as_deref() {
+    if desk.settings().stripe_key() == key.as_deref() {
         return Ok(None);
     }
     if let Some(key) = &key

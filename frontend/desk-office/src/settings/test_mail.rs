@@ -68,7 +68,7 @@ pub(crate) async fn send(AdministratorForm(desk, form): AdministratorForm<TestMa
 pub(super) async fn send_test_mail(desk: &Desk, to: &str) -> Result<(), String> {
     let texts = desk.texts;
     let Err(error) = desk.shop.mailer.send_test_mail(texts, to).await else { return Ok(()) };
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     Err(if settings.is_rehearsal() {
         texts.layout().rehearsal().into()
     } else if settings.sender().is_none() {

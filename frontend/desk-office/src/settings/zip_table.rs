@@ -7,7 +7,7 @@ use super::{Unsaved, save};
 use actix_web::http::StatusCode;
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm, AdministratorUpload, Desk};
-use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use desk::upload::TableUpload;
 use domain::Problem;
 use domain::address::regions;
@@ -40,7 +40,7 @@ struct ZipTablePage {
 
 impl ZipTablePage {
     fn new(desk: &Desk, notice: Option<Notice>) -> Self {
-        let settings = desk.shop.settings.current();
+        let settings = desk.settings();
         Self {
             frame: desk.frame(Section::Settings, desk.texts.zip_tax().title()),
             notice: notice
@@ -90,7 +90,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     desk.shop.settings.loaded().await.map_err(Problem::from)?;
     let PageQuery { previous } = desk.query()?;
     let notice = previous.as_ref().map(|_| Notice::done(desk.texts.zip_tax().saved()));
-    Ok(private_page(StatusCode::OK, &ZipTablePage { previous, ..ZipTablePage::new(&desk, notice) }))
+    ok_page(&ZipTablePage { previous, ..ZipTablePage::new(&desk, notice) })
 }
 
 /// Stores a file whose rows are all valid, and shows its summary.
@@ -124,7 +124,7 @@ pub(crate) async fn upload(AdministratorUpload(desk, mut form): AdministratorUpl
     let dropped = settings.pricing.zip_rates.0.keys().filter(|area| !codes.contains(&area.code)).count();
     facts.extend((dropped > 0).then(|| Fact { label: words.dropped(), value: texts.number(dropped as u64) }));
     let preview = Some((name, facts));
-    Ok(private_page(StatusCode::OK, &ZipTablePage { preview, ..ZipTablePage::new(&desk, None) }))
+    ok_page(&ZipTablePage { preview, ..ZipTablePage::new(&desk, None) })
 }
 
 #[derive(Deserialize)]

@@ -16,7 +16,7 @@ use actix_web::web::{Data, Path};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
 use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::{Notice, PageResult, Section};
+use desk::page::{Notice, PageResult, Section, ok_page};
 use domain::note::Note;
 use domain::{ItemId, Problem, ProblemKind};
 use serde::Deserialize;
@@ -157,7 +157,7 @@ fn page(desk: &Desk, name: &ReplicaName, direction: Direction, plan: Plan) -> Ch
 async fn show(desk: &Desk, system: &System, name: &str, direction: Direction) -> PageResult {
     let name = named(desk, name)?;
     let (plan, _) = plan(desk, system, &name, direction).await?;
-    Ok(private_page(StatusCode::OK, &page(desk, &name, direction, plan)))
+    ok_page(&page(desk, &name, direction, plan))
 }
 
 pub(crate) async fn show_leave(
@@ -243,7 +243,7 @@ async fn retire(
     let page = page(desk, name, Direction::Out, retired_already(texts, name.as_str(), runs));
     let text = taken_over(texts, &taker, &done);
     let so_far = done.unfinished.then_some(done);
-    Ok(private_page(StatusCode::OK, &ChangePage { notice: Some(Notice { text, refused: false }), so_far, ..page }))
+    ok_page(&ChangePage { notice: Some(Notice { text, refused: false }), so_far, ..page })
 }
 
 /// Describes what the catalog took over.

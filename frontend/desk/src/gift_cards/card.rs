@@ -3,8 +3,7 @@
 use super::PATH;
 use super::wording::{self, CardState, FormRefusal, read_amount};
 use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use actix_web::web::Path;
 use askama::Template;
 use domain::balance::history::{CardHistory, Movement};
@@ -92,12 +91,12 @@ impl HistoryRow {
             })
         });
         Self {
-            when: texts.moment(entry.at_ms, desk.shop.settings.current().zone()),
+            when: texts.moment(entry.at_ms, desk.settings().zone()),
             what,
             order,
             by: entry.by.to_string(),
             amount: if cents == 0 { String::new() } else { texts.signed_money(cents, &desk.shop.currency) },
-            balance: texts.money(balance.remaining_cents(), &desk.shop.currency),
+            balance: desk.money(balance.remaining_cents()),
             refund,
         }
     }
@@ -164,7 +163,7 @@ impl<'a> CardView<'a> {
 
     fn notice(&self) -> Option<String> {
         let words = self.desk.texts.desk_gift_cards();
-        let money = |cents| self.desk.texts.money(cents, &self.desk.shop.currency);
+        let money = |cents| self.desk.money(cents);
         let is_blocked = self.history.balance.is_blocked;
         let Some(done) = self.query.done else {
             return self.issued_code().map(|_| words.was_issued(money(self.card.cents)));
@@ -232,7 +231,7 @@ impl<'a> CardView<'a> {
                 let (draw, total_cents) = (DrawId(key()?), form.before.saturating_add(cents()?));
                 let totals = history.counter_payment(draw);
                 if totals.taken < total_cents {
-                    let rest = texts.money(totals.kept(), &desk.shop.currency);
+                    let rest = desk.money(totals.kept());
                     return Err(FormRefusal::invalid(texts.desk_gift_cards().refund_too_large(rest)));
                 }
                 if ![form.before, total_cents].contains(&totals.returned) {
@@ -250,7 +249,7 @@ impl<'a> CardView<'a> {
 }
 
 pub(crate) async fn show(Seller(desk): Seller, id: Path<String>) -> PageResult {
-    Ok(private_page(StatusCode::OK, &CardView::load(&desk, &id).await?.page()))
+    ok_page(&CardView::load(&desk, &id).await?.page())
 }
 
 pub(crate) async fn submit(SellerForm(desk, form): SellerForm<CardForm>, id: Path<String>) -> PageResult {

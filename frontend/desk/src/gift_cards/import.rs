@@ -5,10 +5,9 @@
 use super::wording::FormRefusal;
 use super::{CardsForm, PATH, show_refusal};
 use crate::access::{AdministratorForm, AdministratorUpload, Seller};
-use crate::page::{DeskFrame, PageResult, Section};
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use crate::upload::TableUpload;
 use actix_web::HttpResponse;
-use actix_web::http::StatusCode;
 use askama::Template;
 use book_files::gift_cards::{self, COLUMNS, CardFault, ListedCard};
 use domain::balance::{BalanceId, Card, CardOrigin};
@@ -16,7 +15,7 @@ use domain::gift_card::CardCode;
 use domain::{Money, range};
 use serde::Deserialize;
 use text::{Fact, Texts};
-use web::page::{private_page, see_other};
+use web::page::see_other;
 
 const MAX_ROWS: usize = 20_000;
 /// Maximum size of the preview's form, in bytes.
@@ -119,7 +118,7 @@ pub(crate) async fn preview(AdministratorUpload(desk, mut form): AdministratorUp
         more_faults: list.faults.len().saturating_sub(MAX_FAULTS_SHOWN),
         cards: new.iter().map(card).collect::<Vec<_>>().join(" "),
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 #[derive(Deserialize)]

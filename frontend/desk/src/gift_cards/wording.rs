@@ -76,9 +76,7 @@ impl FormRefusal {
             CounterError::Refused(BalanceRefusal::Unknown) => words.unknown().into(),
             CounterError::Refused(BalanceRefusal::Blocked) => words.is_blocked().into(),
             CounterError::Refused(BalanceRefusal::Expired) => words.has_expired().into(),
-            CounterError::Refused(BalanceRefusal::Short(cents)) => {
-                words.short(desk.texts.money(cents, &desk.shop.currency))
-            }
+            CounterError::Refused(BalanceRefusal::Short(cents)) => words.short(desk.money(cents)),
             CounterError::Refused(BalanceRefusal::Returned | BalanceRefusal::OtherAmount) => words.old_form().into(),
             CounterError::Refused(BalanceRefusal::Overdrawn | BalanceRefusal::UsedUp) => words.is_overdrawn().into(),
         };

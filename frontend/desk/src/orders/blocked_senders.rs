@@ -3,8 +3,7 @@
 use super::bulk::selection::CONCURRENCY;
 use super::list::query::{ListQuery, address, encode_pairs};
 use crate::access::{Seller, SellerForm};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use askama::Template;
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, stream};
@@ -15,7 +14,7 @@ use shop::Shop;
 use shop::orders::fakes::unblock_sender;
 use std::collections::BTreeSet;
 use text::Texts;
-use web::page::{private_page, see_other};
+use web::page::see_other;
 
 pub(crate) const PATH: &str = "/desk/orders/blocked";
 
@@ -90,7 +89,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     let Parameters { cancelled, kept, blocked, unblocked, back } = desk.query()?;
     // Another frontend may have taken the form.
     desk.shop.settings.refresh().await;
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let mut blocks = settings.blocked_senders(clock::now_ms());
     let mut listed = BTreeSet::new();
     blocks.retain(|block| listed.insert(block.order));
@@ -107,7 +106,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
         senders: settings.deployment().is_public.then_some(senders),
         back: ListQuery::parse(texts, &back)?,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 async fn name_in(shop: &Shop, number: OrderNumber) -> Option<String> {

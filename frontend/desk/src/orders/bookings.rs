@@ -133,13 +133,13 @@ fn excess_warning(texts: Texts, currency: &str, order: &Order, booking: Booking)
 
 fn question(desk: &Desk, order: &Order, form: &BookingForm, booking: Booking, warning: String) -> Dialog {
     let texts = desk.texts;
-    let amount = texts.money(booking.cents, &desk.shop.currency);
+    let amount = desk.money(booking.cents);
     let what = match booking.direction {
         Direction::Payment => "paid",
         Direction::Refund => "refunded",
     };
     let refund = online_refund::after_event(order, EventKind::Booked(booking));
-    let refund = refund.map(|cents| texts.desk_online().will_refund(texts.money(cents, &desk.shop.currency)));
+    let refund = refund.map(|cents| texts.desk_online().will_refund(desk.money(cents)));
     let back = Link::new(href(order), texts.orders().back_to_order());
     Dialog {
         paragraphs: std::iter::once(warning).chain(refund).collect(),

@@ -9,8 +9,7 @@ use super::list::query::ListQuery;
 use super::online_refund;
 use super::row::OrderRow;
 use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, stream};
@@ -19,7 +18,7 @@ use outcome::{Change, Outcome};
 use selection::{CONCURRENCY, Omission, OmissionCause, SelectionQuery};
 use shop::orders::packing::StaffStep;
 use text::Texts;
-use web::page::{private_page, see_other};
+use web::page::see_other;
 
 /// The question before orders are cancelled.
 #[derive(Template)]
@@ -151,12 +150,11 @@ pub(crate) async fn confirm(Seller(desk): Seller) -> PageResult {
         frame: desk.frame(Section::Orders, &title),
         title,
         button: texts.desk_bulk().cancel_yes(count),
-        refund: (refund_cents > 0)
-            .then(|| texts.desk_online().will_refund_all(texts.money(refund_cents, &desk.shop.currency))),
+        refund: (refund_cents > 0).then(|| texts.desk_online().will_refund_all(desk.money(refund_cents))),
         delivery_notes,
         rows: OrderRow::all(&desk, &orders).await,
         omissions,
         back,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }

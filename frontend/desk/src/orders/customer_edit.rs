@@ -4,7 +4,7 @@ use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::{href, load, recipient};
 use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, PageResult, Section};
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
 use askama::Template;
@@ -76,7 +76,7 @@ impl Subject {
             || Rejection::Text(StatusCode::SERVICE_UNAVAILABLE, desk.texts.desk_orders().data_missing().into());
         let customer = desk.shop.order_reader.customer(&order).await.ok_or_else(unreadable)?;
         let present = customer.address.as_ref().map(|address| address.country);
-        let settings = desk.shop.settings.current();
+        let settings = desk.settings();
         let others = settings.delivery().countries().into_iter().filter(|other| Some(*other) != present);
         Ok(Self { countries: present.into_iter().chain(others).collect(), order, customer, scope })
     }
@@ -153,7 +153,7 @@ pub(crate) async fn show(Seller(desk): Seller, number: Path<String>) -> PageResu
         Err(rejection) => return show_rejection(&desk, &number, rejection).await,
     };
     let page = page(&desk, &subject, &subject.form(), Vec::new()).await;
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Saves an edit, and redirects to the order.
@@ -194,7 +194,7 @@ async fn page(desk: &Desk, subject: &Subject, form: &CustomerForm, errors: Vec<E
         company: form.organisation_fields(texts, &errors),
         delivery: order.is_delivery().then(|| delivery().without_autocomplete()),
         uses_billing: form.uses_billing(),
-        billing: form.billing_fields(texts, desk.shop.settings.current().country(), &errors).without_autocomplete(),
+        billing: form.billing_fields(texts, desk.settings().country(), &errors).without_autocomplete(),
     });
     let hints = ContactHints { email: hint, phone: "" };
     let contact = match addresses {

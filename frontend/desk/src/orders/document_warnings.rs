@@ -24,7 +24,7 @@ pub(super) async fn for_order(desk: &Desk, order: &Order) -> Vec<DocumentWarning
     let mut warnings = Vec::new();
     match order.document_hold() {
         Some((_, Hold::ShopDetails)) => {
-            let missing = setup::document_warnings(&desk.shop.settings.current(), desk.texts).into_iter();
+            let missing = setup::document_warnings(&desk.settings(), desk.texts).into_iter();
             warnings.extend(missing.map(|one| DocumentWarning { text: one.text, setting: Some(one.setting) }));
         }
         Some((_, Hold::Customer)) => {

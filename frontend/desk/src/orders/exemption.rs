@@ -37,10 +37,9 @@ impl TaxPart {
             let label = reason.map_or(texts.tax().with_tax(), |reason| texts.exemption(reason));
             Choice::new(reason.map_or("", Exemption::as_str), label).selected_if(reason == taxes.exemption)
         };
-        let reasons = [None]
-            .into_iter()
-            .chain(desk.shop.settings.current().order_exemptions(taxes.is_added).iter().copied().map(Some));
-        let has_tax = !taxes.rates.is_empty() || !desk.shop.settings.current().text(Setting::Vat).is_empty();
+        let reasons =
+            [None].into_iter().chain(desk.settings().order_exemptions(taxes.is_added).iter().copied().map(Some));
+        let has_tax = !taxes.rates.is_empty() || !desk.settings().text(Setting::Vat).is_empty();
         Self {
             choices: if is_open && has_tax { reasons.map(choice).collect() } else { Vec::new() },
             hint: if taxes.is_added {
@@ -48,8 +47,7 @@ impl TaxPart {
             } else {
                 texts.tax().exemption_keeps_total()
             },
-            refund: tax_paid_online(order)
-                .map(|cents| texts.desk_online().will_refund_tax(texts.money(cents, &desk.shop.currency))),
+            refund: tax_paid_online(order).map(|cents| texts.desk_online().will_refund_tax(desk.money(cents))),
             warning: missing_rate(desk, order, &taxes).filter(|_| is_open),
         }
     }
@@ -64,7 +62,7 @@ fn tax_paid_online(order: &Order) -> Option<u64> {
 
 /// The invoice takes the rates of its day, so a rate that has been added since the sale counts.
 fn missing_rate(desk: &Desk, order: &Order, taxes: &Taxes) -> Option<String> {
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let own_rates = settings.pricing.taxes(None, settings.today(), &desk.shop.currency).rates;
     let mut classes = order.open_lines().map(|line| taxes.class(line.item));
     let class = classes.find(|class| !taxes.rates.contains_key(class) && !own_rates.contains_key(class))?;

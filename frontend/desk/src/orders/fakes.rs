@@ -5,8 +5,7 @@ use super::bulk::selection::{CONCURRENCY, SelectionQuery, format_numbers};
 use super::list::query::ListQuery;
 use super::row::OrderRow;
 use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber, Problem};
@@ -21,7 +20,7 @@ use shop::order_reader::listing::{ListedOrder, OrderFilter, Page, Tab};
 use shop::orders::fakes::{block_email, block_networks, common_email};
 use std::collections::{BTreeMap, BTreeSet};
 use text::Link;
-use web::page::{private_page, see_other};
+use web::page::see_other;
 
 pub(crate) const PATH: &str = "/desk/orders/fake";
 /// Maximum orders of one form.
@@ -164,7 +163,7 @@ pub(crate) async fn confirm(Seller(desk): Seller) -> PageResult {
         block_email: common_email(&matches.orders).map(|email| words.block_email(email.as_str(), BLOCK_DAYS)),
         back,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Adds the orders that were split off from these, such as the later order for a book that comes out next year.

@@ -141,8 +141,7 @@ impl History<'_> {
         let documents: Vec<String> =
             enclosed(self.order, *mail).into_iter().map(|document| document_text::title(texts, document)).collect();
         let with = (!documents.is_empty()).then(|| words.with(documents.join(", ")));
-        let can_repeat =
-            to.is_some() && self.desk.shop.settings.current().sender().is_some() && is_repeatable(self.order, *mail);
+        let can_repeat = to.is_some() && self.desk.settings().sender().is_some() && is_repeatable(self.order, *mail);
         Some(Entry {
             repeatable_ms: can_repeat.then_some(event.at_ms),
             ..self.entry(event.at_ms, what, to.into_iter().chain(with))

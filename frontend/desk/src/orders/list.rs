@@ -10,8 +10,7 @@ pub(crate) mod table;
 use super::bulk::outcome::Outcome;
 use super::{search, work_lists};
 use crate::access::{Desk, Seller};
-use crate::page::{DeskFrame, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
 use domain::Problem;
 use domain::calendar::Zone;
@@ -24,7 +23,7 @@ use shop::order_reader::listing::{Counts, HandoverFilter, PaymentFilter, Tab};
 use table::{OrderTable, read_page};
 use text::{Texts, TitledText};
 use web::field::Choice;
-use web::page::{private_page, title_of};
+use web::page::title_of;
 
 #[derive(Template)]
 #[template(path = "pages/desk/orders.html")]
@@ -105,16 +104,16 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
         filters: filters(texts, &query),
         book,
         unfiltered: query.has_filters().then(|| work_lists::href(query.tab)),
-        sequence: sequence(texts, table.pager.sequence, desk.shop.settings.current().zone()),
+        sequence: sequence(texts, table.pager.sequence, desk.settings().zone()),
         empty: empty_text(texts, &query),
         outcome,
         export: query.at_page(1).parameters(),
         offers_picking: query.tab == Tab::ToPack && !table.rows.is_empty(),
-        has_blocked_senders: !desk.shop.settings.current().blocked_senders(clock::now_ms()).is_empty(),
+        has_blocked_senders: !desk.settings().blocked_senders(clock::now_ms()).is_empty(),
         table,
         query,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 async fn load_table(desk: &Desk, query: &mut ListQuery) -> Result<OrderTable, Problem> {
@@ -123,7 +122,7 @@ async fn load_table(desk: &Desk, query: &mut ListQuery) -> Result<OrderTable, Pr
         let table = OrderTable::new(desk, query, &part).await;
         return Ok(OrderTable { pager: Pager::from_cursor(query, next), ..table });
     }
-    let filter = query.filter(desk.shop.settings.current().zone(), clock::now_ms());
+    let filter = query.filter(desk.settings().zone(), clock::now_ms());
     let part = read_page(query, async |page| desk.shop.order_reader.list(&filter, page).await).await?;
     Ok(OrderTable::new(desk, query, &part).await)
 }

@@ -43,10 +43,7 @@ pub(super) struct AwaitedPayment {
 impl OnlinePart {
     pub(super) fn new(desk: &Desk, order: &Order, failure: Option<&Failure>, is_reviewed: bool) -> Self {
         let texts = desk.texts;
-        let awaited = || AwaitedPayment {
-            amount: texts.money(order.sold_cents(), &desk.shop.currency),
-            outlook: outlook(desk, order),
-        };
+        let awaited = || AwaitedPayment { amount: desk.money(order.sold_cents()), outlook: outlook(desk, order) };
         Self {
             awaited: online_payment::is_awaited(order).then(awaited),
             refund: RefundState::new(texts, &desk.shop.currency, order),
@@ -93,10 +90,10 @@ fn outlook(desk: &Desk, order: &Order) -> String {
         Some(deadline_ms)
             if online_payment::rounds::apply_to(order) && online_payment::is_payable(order, clock::trusted_ms()) =>
         {
-            texts.desk_waiting().payable_until(texts.day(desk.shop.settings.current().zone().day(deadline_ms - 1)))
+            texts.desk_waiting().payable_until(texts.day(desk.settings().zone().day(deadline_ms - 1)))
         }
         Some(deadline_ms) if online_payment::is_payable(order, clock::trusted_ms()) => {
-            words.payable_until(texts.time(deadline_ms, desk.shop.settings.current().zone()))
+            words.payable_until(texts.time(deadline_ms, desk.settings().zone()))
         }
         _ if online_payment::is_undecided(order) => words.undecided().into(),
         _ => words.about_to_lapse().into(),

@@ -202,7 +202,7 @@ fn step(desk: &Desk, order: &Order) -> Option<String> {
         Fulfilment::Shipped => (words.handed_over(), Mail::Sent),
         Fulfilment::Cancelled => (words.cancelled(), Mail::Cancelled),
     };
-    let is_told = desk.shop.settings.current().sender().is_some() && mails(order).contains(&mail);
+    let is_told = desk.settings().sender().is_some() && mails(order).contains(&mail);
     Some(if is_told { format!("{sentence} {}", words.customer_is_told()) } else { sentence.into() })
 }
 

@@ -7,8 +7,7 @@ mod tracking_file;
 use super::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use super::work_lists;
 use crate::access::{Desk, Seller};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use askama::Template;
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber};
@@ -16,7 +15,6 @@ use shop::Shop;
 use shop::order_reader::listing::{ListedOrder, Tab};
 use std::collections::BTreeMap;
 use text::{Link, Texts};
-use web::page::private_page;
 
 pub(crate) const PATH: &str = "/desk/orders/parcels";
 
@@ -68,7 +66,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     let SelectionQuery { numbers, .. } = SelectionQuery::parse(desk.texts, desk.request.query_string())?;
     let (orders, omissions) = load(&desk.shop, &numbers).await;
     let page = ParcelsPage { downloads: downloads(desk.texts, &orders), omissions, ..ParcelsPage::new(&desk) };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// A label service applies one service to a whole file, so each rate also gets a file of its own.

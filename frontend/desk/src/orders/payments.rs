@@ -227,7 +227,7 @@ fn card_remark(texts: Texts, currency: &str, order: &Order) -> Option<String> {
 
 fn remark(desk: &Desk, order: &Order) -> Option<String> {
     let texts = desk.texts;
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     if order.fulfilment() == Fulfilment::Packed && order.has_event(&EventKind::Kept) {
         return Some(texts.desk_collections().kept().into());
     }
@@ -252,7 +252,7 @@ fn remark(desk: &Desk, order: &Order) -> Option<String> {
         None if !order.holds_other_money() && order.sold_cents() > 0 => texts.desk_waiting().not_told().into(),
         None => texts.desk_payments().partly_paid(texts.day(last_day_to_pay(&settings, order)?)),
     };
-    let open = texts.money(order.payment_due_cents(), &desk.shop.currency);
+    let open = desk.money(order.payment_due_cents());
     let reason = if order.buys_gift_card() {
         texts.desk_gift_cards().not_paid(open)
     } else {

@@ -5,8 +5,7 @@ use super::detail::show_result;
 use super::load;
 use super::outcome::Done;
 use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use actix_web::web::Path;
 use askama::Template;
 use domain::order::Order;
@@ -17,7 +16,7 @@ use order_rules::put_aside::{completion, is_due, is_still_to_come, units_on_shel
 use order_rules::tasks::ToDo;
 use serde::Deserialize;
 use shop::order_reader::listing::{ListedOrder, Tab};
-use web::page::{private_page, see_other};
+use web::page::see_other;
 
 pub(crate) const PATH: &str = "/desk/orders/put-aside";
 
@@ -85,7 +84,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
         marked: marked.filter(|number| orders.iter().all(|(order, _)| order.number != *number)),
         orders,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 #[derive(Deserialize)]

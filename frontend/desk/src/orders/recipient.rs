@@ -6,7 +6,7 @@ use super::outcome::Done;
 use super::person::other_orders;
 use super::question::ask;
 use super::{href, load};
-use crate::access::{Administrator, AdministratorForm, Desk, NoFields};
+use crate::access::{Administrator, AdministratorForm, Desk};
 use crate::icons::Icon;
 use crate::page::{HintedButton, PageResult};
 use actix_web::web::Path;
@@ -92,7 +92,7 @@ impl CustomerCard {
                 let other_order = |ListedOrder { order, .. }: &ListedOrder| OtherOrder {
                     href: href(order),
                     number: order.number.short(),
-                    day: short_day(texts, desk.shop.settings.current().zone().day(order.created_ms)),
+                    day: short_day(texts, desk.settings().zone().day(order.created_ms)),
                     badge: state_badge(texts, order),
                 };
                 let latest: Vec<OtherOrder> = others.orders.iter().map(other_order).collect();
@@ -154,7 +154,7 @@ impl Upkeep {
             texts.desk_orders().resend()
         };
         let subjects: Vec<&str> = missed.iter().map(|mail| texts.mail_wording(*mail).subject).collect();
-        let can_resend = desk.shop.settings.current().sender().is_some() && !missed.is_empty();
+        let can_resend = desk.settings().sender().is_some() && !missed.is_empty();
         let is_erased = order.has_event(&EventKind::Erased);
         let refusals = missed.iter().filter_map(refusal);
         let silence = (can_resend && is_fake(order)).then(|| texts.desk_fakes().silence().to_owned());
@@ -211,7 +211,7 @@ pub(crate) async fn confirm(Administrator(desk): Administrator, number: Path<Str
 }
 
 /// Erases the data, and redirects to the order.
-pub(crate) async fn erase(AdministratorForm(desk, _): AdministratorForm<NoFields>, number: Path<String>) -> PageResult {
+pub(crate) async fn erase(AdministratorForm(desk, _): AdministratorForm, number: Path<String>) -> PageResult {
     let order = load(&desk.shop, &number).await?;
     let done = if other_orders(&desk, &order).await.is_some() { Done::ErasedOne } else { Done::Erased };
     let result = desk.shop.orders.erase_customer(&order, desk.who()).await;

@@ -68,7 +68,7 @@ impl OrderRow {
 
     async fn new(desk: &Desk, ListedOrder { order, customer }: &ListedOrder) -> Self {
         let texts = desk.texts;
-        let settings = desk.shop.settings.current();
+        let settings = desk.settings();
         let customer = customer.as_ref();
         let Titles { first: first_title, others: other_titles } = titles(desk, order).await;
         let (handover_icon, way) = handover(texts, order);
@@ -93,7 +93,7 @@ impl OrderRow {
             imbalance: online_payment::is_uneven(order).then(|| imbalance(texts, &desk.shop.currency, order)),
             state: state_badge(texts, order),
             remark: remark(texts, &settings, order, customer),
-            total: texts.money(order.total_cents(), &desk.shop.currency),
+            total: desk.money(order.total_cents()),
             copies: copies_to_pack(order),
         }
     }

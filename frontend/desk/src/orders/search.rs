@@ -5,7 +5,7 @@ use super::href;
 use super::list::query::{ListQuery, address, encode_pairs};
 use super::list::table::{OrderTable, read_page};
 use crate::access::Desk;
-use crate::page::{DeskFrame, Section};
+use crate::page::{DeskFrame, Section, ok_page};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
@@ -77,7 +77,7 @@ pub(super) async fn show(desk: &Desk, mut query: ListQuery, outcome: Option<Outc
     }
     let link = |order: Order| Link::new(href(&order), desk.texts.desk_lists().numbered(order.number.short(), &text));
     let page = SearchPage { outcome, numbered: numbered.map(link), ..SearchPage::new(desk, query, &part, books).await };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Answers `?number=`: opens the order with this number, or else the only order that the text finds.
@@ -175,6 +175,6 @@ fn book_row(desk: &Desk, book: &Book) -> BookRow {
             copies => texts.desk_lists().for_sale(texts.number(copies)),
         },
         is_for_sale: state.count() > 0 && !state.is_archived(),
-        price: texts.money(state.price_at(serve::clock::now_ms()).cents().into(), &desk.shop.currency),
+        price: desk.money(state.price_at(serve::clock::now_ms()).cents().into()),
     }
 }

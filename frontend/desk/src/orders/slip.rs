@@ -5,8 +5,7 @@ pub(crate) mod pick;
 use super::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use super::{href, load};
 use crate::access::{Desk, Seller};
-use crate::page::{DeskFrame, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use actix_web::web::Path;
 use askama::Template;
 use domain::Fulfilment;
@@ -19,7 +18,7 @@ use settings::ShopSettings;
 use shop::order_reader::listing::ListedOrder;
 use text::{Language, Link, Texts, countries};
 use web::order_lines::OrderLine;
-use web::page::{private_page, see_other};
+use web::page::see_other;
 
 /// Addresses with more characters get smaller letters, so that they fit their label.
 const LONG_ADDRESS: usize = 160;
@@ -60,7 +59,7 @@ struct Parcel {
 
 impl Parcel {
     async fn new(desk: &Desk, ListedOrder { order, customer }: ListedOrder) -> Self {
-        let settings = desk.shop.settings.current();
+        let settings = desk.settings();
         let texts = if order.terms.is_some() { Texts::for_order(&order) } else { desk.texts };
         let address = match &customer {
             Some(customer) => desk.texts.address_label(customer).join("\n"),
@@ -133,7 +132,7 @@ async fn show_one(desk: &Desk, number: &str, sheet: Sheet) -> PageResult {
         ],
         omissions: Vec::new(),
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Shows the sheets of the orders in the address.
@@ -153,7 +152,7 @@ async fn show_several(desk: &Desk, sheet: Sheet) -> PageResult {
         parcels: join_all(orders.into_iter().map(|listed| Parcel::new(desk, listed))).await,
         omissions,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 pub(crate) async fn slip(Seller(desk): Seller, number: Path<String>) -> PageResult {

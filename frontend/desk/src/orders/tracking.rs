@@ -92,12 +92,8 @@ pub(crate) struct TrackingForm {
 }
 
 /// Records, corrects or removes the tracking.
-pub(crate) async fn submit(
-    SellerForm(desk, TrackingForm { carrier, tracking: number, link, confirmed_tracking: confirmed }): SellerForm<
-        TrackingForm,
-    >,
-    id: Path<String>,
-) -> PageResult {
+pub(crate) async fn submit(SellerForm(desk, form): SellerForm<TrackingForm>, id: Path<String>) -> PageResult {
+    let TrackingForm { carrier, tracking: number, link, confirmed_tracking: confirmed } = form;
     let order = load(&desk.shop, &id).await?;
     let result = async {
         let tracking = TrackingFields { carrier, number, link, confirmed, invalid: "" }.read(&desk, &order).await?;

@@ -90,7 +90,7 @@ pub(super) fn describe<'a>(
 pub(crate) async fn show(Seller(desk): Seller, number: Path<String>) -> PageResult {
     let order = load(&desk.shop, &number).await?;
     let chosen: Vec<Remainder> = order.lines.iter().map(|line| Remainder::nothing(line.item)).collect();
-    let today = desk.shop.settings.current().today().to_string();
+    let today = desk.settings().today().to_string();
     let dialog = dialog(&desk, &order, &chosen, &today).await;
     Ok(ask(&desk, &order, dialog))
 }
@@ -102,7 +102,7 @@ pub(crate) async fn record(
 ) -> PageResult {
     let texts = desk.texts;
     let order = load(&desk.shop, &number).await?;
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let days = settings.zone().day(order.created_ms)..=settings.today();
     let typed_day = value(&form, "date").unwrap_or_default();
     let chosen = parse_remainders(&form, &order);

@@ -4,58 +4,40 @@ use crate::endpoint::{DeskEndpoint, page_at};
 use crate::orders;
 use crate::orders::correction;
 
+/// The target of a form on an order's page. Opening it shows the order.
+fn order_form(path: &'static str) -> DeskEndpoint {
+    page_at(path).read(orders::detail::show)
+}
+
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
-        page_at("/desk/orders/{id}")
-            .read(orders::detail::show)
-            .post(orders::packing::advance_order)
-            .example("token=x&to=packed"),
+        order_form("/desk/orders/{id}").post(orders::packing::advance_order).example("token=x&to=packed"),
         page_at("/desk/orders/{id}/documents/{number}").read(orders::detail::document),
-        page_at("/desk/orders/{id}/record")
-            .read(orders::detail::show)
-            .post(orders::record::submit)
-            .example("token=x&what=paid&cents=1250"),
-        page_at("/desk/orders/{id}/bookings")
-            .read(orders::detail::show)
+        order_form("/desk/orders/{id}/record").post(orders::record::submit).example("token=x&what=paid&cents=1250"),
+        order_form("/desk/orders/{id}/bookings")
             .post(orders::bookings::submit)
             .example("token=x&what=paid&before=0&amount=12.50&method=cash"),
-        page_at("/desk/orders/{id}/gift-card")
-            .read(orders::detail::show)
+        order_form("/desk/orders/{id}/gift-card")
             .post(orders::card_payment::submit)
             .example("token=x&form=7&code=7K2M-Q9XD-04TB-HR5W"),
-        page_at("/desk/orders/{id}/notes")
+        order_form("/desk/orders/{id}/notes")
             .body_up_to(32 * 1024)
-            .read(orders::detail::show)
             .post(orders::notes::submit)
             .example("token=x&draft=00000000-0000-4000-8000-000000000001&text=Rang"),
-        page_at("/desk/orders/{id}/notes/remove")
-            .read(orders::detail::show)
+        order_form("/desk/orders/{id}/notes/remove")
             .post(orders::notes::remove)
             .example("token=x&note=00000000-0000-4000-8000-000000000001"),
-        page_at("/desk/orders/{id}/put-aside")
-            .read(orders::detail::show)
-            .post(orders::put_aside::submit)
-            .example("token=x&copies=1"),
-        page_at("/desk/orders/{id}/retry-refund")
-            .read(orders::detail::show)
-            .post(orders::online_refund::retry)
-            .example("token=x&stops=1"),
-        page_at("/desk/orders/{id}/exemption")
-            .read(orders::detail::show)
-            .post(orders::exemption::submit)
-            .example("token=x&reason=export"),
-        page_at("/desk/orders/{id}/tracking")
-            .read(orders::detail::show)
+        order_form("/desk/orders/{id}/put-aside").post(orders::put_aside::submit).example("token=x&copies=1"),
+        order_form("/desk/orders/{id}/retry-refund").post(orders::online_refund::retry).example("token=x&stops=1"),
+        order_form("/desk/orders/{id}/exemption").post(orders::exemption::submit).example("token=x&reason=export"),
+        order_form("/desk/orders/{id}/tracking")
             .post(orders::tracking::submit)
             .example("token=x&carrier=DHL&number=00340434161094042557"),
         page_at("/desk/orders/{id}/split")
             .read(orders::split::confirm)
             .post(orders::split::submit)
             .example("token=x&copies=1"),
-        page_at("/desk/orders/{id}/replace")
-            .read(orders::detail::show)
-            .post(orders::split::replace)
-            .example("token=x&1=1"),
+        order_form("/desk/orders/{id}/replace").post(orders::split::replace).example("token=x&1=1"),
         page_at("/desk/orders/{id}/invoice")
             .body_up_to(32 * 1024)
             .read(correction::show_reissue)
@@ -65,10 +47,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .read(correction::show_credit)
             .post(correction::submit_credit)
             .example("token=x&basis=0&part=delivery&amount=1&reason=delay"),
-        page_at("/desk/orders/{id}/credit/undo")
-            .read(orders::detail::show)
-            .post(correction::undo_credit)
-            .example("token=x&before=0&cents=100"),
+        order_form("/desk/orders/{id}/credit/undo").post(correction::undo_credit).example("token=x&before=0&cents=100"),
         page_at("/desk/orders/{id}/cancel-line")
             .read(correction::show_removal)
             .post(correction::submit_removal)
@@ -82,10 +61,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .read(orders::withdrawal::show)
             .post(orders::withdrawal::record)
             .example("token=x&item=1&date=2027-01-04"),
-        page_at("/desk/orders/{id}/withdrawal/undo")
-            .read(orders::detail::show)
-            .post(orders::withdrawal::undo)
-            .example("token=x&at_ms=1"),
+        order_form("/desk/orders/{id}/withdrawal/undo").post(orders::withdrawal::undo).example("token=x&at_ms=1"),
         page_at("/desk/customers")
             .body_up_to(32 * 1024)
             .read(orders::person::show)

@@ -114,7 +114,7 @@ impl ListEditor<'_> {
     /// Returns the sentences about the earmarks of a booked delivery.
     pub(super) fn describe_earmarks(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<String> {
         let words = self.desk.texts.desk_waiting();
-        let sends_mails = self.desk.shop.settings.current().sender().is_some();
+        let sends_mails = self.desk.settings().sender().is_some();
         let filled = || outcomes.iter().filter(|(_, outcome)| outcome.put_aside > 0).map(|(_, outcome)| &outcome.order);
         // No mail says that a missing copy has been replaced.
         let is_replaced = |order: &Order| is_deadline_lifted(order) && !order.has_lost_copies();

@@ -140,7 +140,7 @@ impl ListEditor<'_> {
     async fn refuses(&self, item: ItemId, copies: u64, stock: u64) -> bool {
         let lacks_copies = copies > stock;
         let Some(book) = self.book(Some(item)).await else { return lacks_copies };
-        let today = self.desk.shop.settings.current().today();
+        let today = self.desk.settings().today();
         !(self.list.mode == Mode::Phone && super::list::can_wait(book.state(), copies, today))
             && (lacks_copies
                 || book.state().is_archived()

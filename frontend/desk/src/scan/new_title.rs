@@ -69,7 +69,7 @@ pub(super) fn href(isbn: &str, list: &ScanList) -> String {
 pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     let mut form: TitleForm = desk.query()?;
     let Ok(isbn) = form.isbn.parse() else { return Ok(see_other(&form.list_href()?)) };
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     if settings.looks_up_isbns()
         && let Lookup::Found(_, record) = desk.shop.books.libraries.look_up(isbn, settings.text(Setting::Email)).await
     {

@@ -103,7 +103,7 @@ impl ListEditor<'_> {
         let texts = self.desk.texts;
         let words = texts.used_books();
         let button = |book: &ItemState| {
-            let price = texts.money(book.price_at(serve::clock::now_ms()).cents().into(), &self.desk.shop.currency);
+            let price = self.desk.money(book.price_at(serve::clock::now_ms()).cents().into());
             let mut parts = vec![texts.condition(book.condition.value), &price, &book.sku.value, book.shelf()];
             parts.retain(|part| !part.is_empty());
             Button { value: format!("choose {} 1 {}", book.id, row.article), label: parts.join(" · ") }

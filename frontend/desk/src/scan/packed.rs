@@ -56,7 +56,7 @@ impl ListEditor<'_> {
         let details = [
             customer.as_ref().map(|customer| customer.name.as_str().to_owned()),
             Some(self.desk.texts.checkout().items().format(copies_to_pack(order).into())),
-            (due_cents > 0).then(|| texts.to_pay(self.desk.texts.money(due_cents, &self.desk.shop.currency))),
+            (due_cents > 0).then(|| texts.to_pay(self.desk.money(due_cents))),
         ];
         texts.hand_over_order(order.number.short(), details.into_iter().flatten().collect::<Vec<_>>().join(", "))
     }

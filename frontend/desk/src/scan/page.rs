@@ -260,7 +260,7 @@ impl ListEditor<'_> {
         };
         self.note_stock(shelves.iter().zip(books.clone()).map(for_sale));
         for book in books.iter().flatten() {
-            self.list.decide_wait(book.state(), self.desk.shop.settings.current().today());
+            self.list.decide_wait(book.state(), self.desk.settings().today());
         }
     }
 
@@ -335,7 +335,7 @@ impl ListEditor<'_> {
             Mode::HandOver => (texts.no_money(), book(texts.hand_over_items(items)), copies > 0),
             Mode::Receive if copies == 0 && lists_unrecognised => ("", book(texts.send_aside().into()), true),
             Mode::Receive if earmarked > 0 => {
-                let settings = self.desk.shop.settings.current();
+                let settings = self.desk.settings();
                 let hint = settings.sender().map_or("", |_| self.desk.texts.desk_waiting().mail_follows());
                 (hint, book(texts.receive_items(items)), true)
             }

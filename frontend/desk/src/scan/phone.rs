@@ -112,7 +112,7 @@ pub(super) fn href(list: &ScanList) -> String {
 /// Shows the empty form.
 pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     let form: PhoneForm = desk.query()?;
-    let order = PhoneOrder::new(&desk, desk.shop.settings.current(), CustomerForm::default(), form)?;
+    let order = PhoneOrder::new(&desk, desk.settings(), CustomerForm::default(), form)?;
     if order.list.basket().is_none() {
         return Ok(see_other(&super::href(&order.list)));
     }
@@ -344,7 +344,7 @@ impl<'a> PhoneOrder<'a> {
         for line in quoted.iter().map(|quote| quote.line) {
             let (copies, title) = (line.quantity.units(), title_of(&self.desk.shop, self.desk.texts, line.item).await);
             let expectation = awaited.iter().find(|awaited| awaited.item == line.item).map(|line| line.expectation);
-            let money = |price: Money| self.desk.texts.money(price.times(copies), &self.desk.shop.currency);
+            let money = |price: Money| self.desk.money(price.times(copies));
             let regular = line.regular.map(|regular| money(regular.price()));
             lines.push(SummaryLine { copies, title, price: money(line.cost), regular, expectation });
         }

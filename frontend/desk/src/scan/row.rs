@@ -254,7 +254,7 @@ impl ListEditor<'_> {
 
     /// Names the unpacked orders with this book.
     async fn advice_on_orders(&self, item: ItemId) -> Advice {
-        let (texts, settings) = (self.desk.texts.desk_scan(), self.desk.shop.settings.current());
+        let (texts, settings) = (self.desk.texts.desk_scan(), self.desk.settings());
         let filter = OrderFilter { tab: Tab::State(Fulfilment::Placed), book: Some(item), ..OrderFilter::default() };
         let page = self.desk.shop.order_reader.list(&filter, Page::first(MAX_NAMED_ORDERS)).await.unwrap_or_default();
         let describe = |ListedOrder { order, customer }: &ListedOrder| {

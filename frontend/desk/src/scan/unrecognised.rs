@@ -4,8 +4,7 @@ use super::line::{Article, ScanLine};
 use super::list::Mode;
 use super::{ListEditor, encode};
 use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use askama::Template;
 use domain::code::Code;
 use domain::{ItemId, ItemState, Problem};
@@ -13,7 +12,6 @@ use futures::{StreamExt, TryStreamExt, stream};
 use serde::Deserialize;
 use shop::Shop;
 use shop::stock::unrecognised::WaitingCopies;
-use web::page::private_page;
 
 pub(crate) const PATH: &str = "/desk/scan/set-aside";
 const CONCURRENT_LOOKUPS: usize = 8;
@@ -92,7 +90,7 @@ async fn page(desk: &Desk, notice: Option<Notice>) -> PageResult {
         .try_collect()
         .await?;
     let frame = desk.frame(Section::Scan, desk.texts.desk_scan().unrecognised_books());
-    Ok(private_page(StatusCode::OK, &UnrecognisedPage { frame, notice, rows }))
+    ok_page(&UnrecognisedPage { frame, notice, rows })
 }
 
 pub(crate) async fn show(Seller(desk): Seller) -> PageResult {

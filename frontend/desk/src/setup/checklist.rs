@@ -28,7 +28,7 @@ impl Checklist {
         let (topics, samples) = futures::join!(desk.shop.books.browse.topics(), desk.shop.stock.inventory.samples());
         let all = topics.ok().map(|topics| topics.value.iter().map(|topic| topic.titles).sum());
         let titles = all.zip(samples.ok()).map(|(all, samples)| TitleCounts { all, samples });
-        let settings = desk.shop.settings.current();
+        let settings = desk.settings();
         let item = |step: SetupStep| {
             let TitledText { title, help: hint } = step.wording(desk.texts);
             ChecklistItem { step, state: step.state(&settings, titles), title, hint }
@@ -57,7 +57,7 @@ impl Checklist {
 /// Returns the checklist for Today; `None` if it is finished or hidden, or if its state is not known.
 pub async fn checklist(desk: &Desk) -> Option<Checklist> {
     let has_settings = desk.shop.settings.contents().is_some();
-    if !has_settings || desk.shop.settings.current().checklist_marks().has(Mark::Hidden) {
+    if !has_settings || desk.settings().checklist_marks().has(Mark::Hidden) {
         return None;
     }
     let (checklist, has_counts) = Checklist::read(desk).await;

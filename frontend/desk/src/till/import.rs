@@ -7,7 +7,7 @@ use super::choices::{self, BEGIN, DATE_ORDER, Values};
 use super::preview::{self, Context, Preview};
 use super::{MAX_FILE_BYTES, Report, till_page, wording};
 use crate::access::{Desk, SellerForm, SellerUpload};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
+use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::block;
@@ -183,7 +183,7 @@ impl Import<'_> {
                     self.hidden_in_question(columns.as_ref()),
                     step,
                 );
-                Ok(private_page(StatusCode::OK, &page))
+                ok_page(&page)
             }
             Ok(file) if self.value("what") == "import" && begin_ms.is_some() => self.import(&file).await,
             Ok(file) => self.preview(file, self.values.contains_key(BEGIN) && begin_ms.is_none()).await,

@@ -68,7 +68,7 @@ impl Row {
     fn new(desk: &Desk, question: &OpenQuestion, customers: &Customers) -> Self {
         let texts = desk.texts;
         let OpenQuestion { line, doubt, books, is_begun } = question;
-        let (words, settings) = (texts.desk_till(), desk.shop.settings.current());
+        let (words, settings) = (texts.desk_till(), desk.settings());
         let orders = doubt.as_ref().map(Doubt::orders).unwrap_or_default();
         let to_order =
             |order: &OrderNumber| Link::new(format!("/desk/orders/{order}"), words.open_order(order.short()));

@@ -43,7 +43,7 @@ pub(super) async fn order_mail(
     supplier: &str,
     titles: &BTreeMap<ItemId, u32>,
 ) -> Result<OrderMail, Problem> {
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let words = desk.texts.desk_supply();
     let books = desk.shop.books.browse.known_books(titles.keys().copied().collect()).await?;
     let lines: Vec<_> = books
@@ -65,7 +65,7 @@ pub(super) async fn order_mail(
 
 pub(crate) async fn waiting_lines(Seller(desk): Seller) -> PageResult {
     let dialect = csv::dialect(&desk.request)?;
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let queue = desk.shop.order_reader.queue(None).await?;
     let mut rows =
         dialect.row(["order", "ordered", "customer", "item", "isbn", "title", "missing", "put_aside", "overdue_after"]);

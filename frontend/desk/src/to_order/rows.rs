@@ -120,7 +120,7 @@ impl<'a> RowSource<'a> {
     fn hint(&self, supplier: &Supplier) -> String {
         let texts = self.desk.texts;
         let words = texts.desk_supply();
-        let now = self.desk.shop.settings.current().now();
+        let now = self.desk.settings().now();
         let day = texts.near_day(supplier.delivery_day(&now));
         let delivery = if let Some(time) = supplier.cut_off.filter(|_| supplier.takes_orders(&now)) {
             words.order_by(texts.time_of_day(time), day)
@@ -135,7 +135,7 @@ impl<'a> RowSource<'a> {
 
     fn availability(&self, book: &ItemState) -> Badge {
         let words = self.desk.texts.desk_supply();
-        let settings = self.desk.shop.settings.current();
+        let settings = self.desk.settings();
         match Supply::new(book, self.desk.shop.books.sourcing.source(book, &settings), &settings.now()) {
             Supply::Orderable(Expectation::By(_)) => Badge::new(words.available(), "badge state good full"),
             Supply::Unknown | Supply::Orderable(Expectation::Usually(..)) => Badge::new(words.not_known(), "badge"),
@@ -145,7 +145,7 @@ impl<'a> RowSource<'a> {
     }
 
     pub(super) fn price_change(&self, book: &ItemState) -> Option<String> {
-        let money = |price: Money| self.desk.texts.money(price.cents().into(), &self.desk.shop.currency);
+        let money = |price: Money| self.desk.money(price.cents().into());
         let sold =
             self.lines(book.id).iter().flat_map(|line| &line.listed.order.lines).filter(|line| line.item == book.id);
         let mut regular = sold.map(|line| line.regular.map_or(line.cost, RegularPrice::price));

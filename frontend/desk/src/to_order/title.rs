@@ -143,14 +143,7 @@ impl<'a> TitleEditor<'a> {
         let item = id.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchItem, ""))?;
         let embargo =
             desk.shop.books.sourcing.embargo(desk.shop.books.browse.book(item, &Seen::default()).await?.value.state());
-        Ok(Self {
-            desk,
-            item,
-            what,
-            embargo,
-            moved_to: desk.shop.settings.current().supplier(&moved).cloned(),
-            fields: None,
-        })
+        Ok(Self { desk, item, what, embargo, moved_to: desk.settings().supplier(&moved).cloned(), fields: None })
     }
 
     fn values(&self, name: &'static str) -> impl Iterator<Item = &str> {
@@ -191,7 +184,7 @@ impl<'a> TitleEditor<'a> {
     }
 
     fn expectation(&self) -> Option<Expectation> {
-        let today = self.desk.shop.settings.current().today();
+        let today = self.desk.settings().today();
         match self.value("day") {
             "" => Some(Expectation::NoDate),
             text => parse_day(text).filter(|day| (today..=add_days(today, MAX_DAYS_AHEAD)).contains(day)).map(|day| {
@@ -254,7 +247,7 @@ impl<'a> TitleEditor<'a> {
 
     /// Whether no mail tells the customer of the change now.
     fn needs_call(&self, order: &Order) -> bool {
-        let gets_mails = self.desk.shop.settings.current().sender().is_some() && order.has_email_address();
+        let gets_mails = self.desk.settings().sender().is_some() && order.has_email_address();
         match self.what {
             Remedy::Date => !gets_mails || order_rules::delays::is_announcement_held(order, serve::clock::now_ms()),
             Remedy::Unobtainable => !gets_mails,
@@ -293,9 +286,9 @@ impl<'a> TitleEditor<'a> {
             notice: notice.or_else(|| Some(Notice::done(texts.desk_supply().moved_to(&self.moved_to.as_ref()?.name)))),
             day: self.moved_to.as_ref().map_or_else(
                 || self.value("day").into(),
-                |supplier| supplier.delivery_day(&desk.shop.settings.current().now()).to_string(),
+                |supplier| supplier.delivery_day(&desk.settings().now()).to_string(),
             ),
-            suppliers: desk.shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
+            suppliers: desk.settings().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
             orders: self.queue().await?.iter().map(choice).collect(),
         };
         Ok(private_page(status, &page))

@@ -53,7 +53,7 @@ impl Alarm {
 pub(super) async fn alarms(desk: &Desk, work: Option<&Work>, has_checklist: bool) -> Vec<Alarm> {
     let texts = desk.texts;
     let words = texts.desk_today();
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let Overview { faults, sales } = desk.operations().alarms.overview(texts);
     let from_fault = |fault: Description| {
         let text = if fault.is_outage { format!("{} {sales}", fault.text) } else { fault.text };
@@ -117,7 +117,7 @@ pub(super) async fn alarms(desk: &Desk, work: Option<&Work>, has_checklist: bool
 
 /// Warns of a supplier's list that a restore has lost, or that has expired.
 fn list_alarm(desk: &Desk, supplier: &Supplier) -> Option<Alarm> {
-    let is_recent = |day: &Date| desk.shop.settings.current().today() < add_days(*day, LIST_WARNING_DAYS);
+    let is_recent = |day: &Date| desk.settings().today() < add_days(*day, LIST_WARNING_DAYS);
     if desk.shop.books.sourcing.lost_list_day(supplier).as_ref().is_some_and(is_recent) {
         let words = desk.texts.supplier_lists();
         return Some(Alarm::with_link(words.list_lost(&supplier.name), "/desk/imports".into(), words.import_list()));
@@ -164,18 +164,14 @@ fn order_payment_alarm(desk: &Desk) -> Option<Alarm> {
 
 /// Warns a shop that nears the EU's threshold while it delivers to a member state without a rate of its own.
 async fn distance_sales_alarm(desk: &Desk) -> Option<Alarm> {
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     if currency_code(&desk.shop.currency) != Some("EUR") || !settings.pricing.uses_home_rate_abroad(settings.today()) {
         return None;
     }
     let years = desk.shop.order_reader.distance_sales().await.ok()?;
     let (year, cents) = years.into_iter().find(|(_, cents)| *cents >= DISTANCE_WARNING_CENTS)?;
     let words = desk.texts.desk_reports();
-    let text = format!(
-        "{} {}",
-        words.distance_warning(desk.texts.money(cents, &desk.shop.currency), year),
-        words.distance_rule()
-    );
+    let text = format!("{} {}", words.distance_warning(desk.money(cents), year), words.distance_rule());
     Some(Alarm::with_link(text, setting_href(Setting::Vat), desk.texts.desk_today().check_setting()))
 }
 

@@ -2,12 +2,10 @@
 
 use crate::access::{Desk, Seller};
 use crate::orders::online::charge_href;
-use crate::page::{DeskFrame, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
 use payments::Failure;
 use shop::orders::payment_provider::lost::{LostPayment, LostPaymentsError};
-use web::page::private_page;
 
 #[derive(Template)]
 #[template(path = "pages/desk/lost_payments.html")]
@@ -31,11 +29,11 @@ impl PaymentRow {
         let texts = desk.texts;
         let charge = &payment.session.charge;
         Self {
-            amount: texts.money(charge.cents, &desk.shop.currency),
-            time: texts.moment(payment.session.created_ms, desk.shop.settings.current().zone()).shown,
+            amount: desk.money(charge.cents),
+            time: texts.moment(payment.session.created_ms, desk.settings().zone()).shown,
             refund: match payment.refunded_cents {
                 Some(0) => texts.desk_today().not_refunded().into(),
-                Some(cents) => texts.desk_online().gone_back(texts.money(cents, &desk.shop.currency)),
+                Some(cents) => texts.desk_online().gone_back(desk.money(cents)),
                 None => texts.desk_today().refunds_unknown().into(),
             },
             dashboard: (!desk.shop.orders.payments.is_simulated()).then(|| charge_href(charge)),
@@ -58,5 +56,5 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
         Err(LostPaymentsError::Shop(problem)) => return Err(problem.into()),
     };
     let page = LostPaymentsPage { frame: desk.frame(Section::Today, words.lost_payments()), rows };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }

@@ -21,7 +21,7 @@ pub(super) struct SoldOut {
 
 impl SoldOut {
     pub(super) async fn load(desk: &Desk, wants_all: bool) -> Result<Self, Problem> {
-        let week = last_days(&desk.shop.settings.current(), DAYS);
+        let week = last_days(&desk.settings(), DAYS);
         let (max_lookups, max_titles) = if wants_all { (u32::MAX, usize::MAX) } else { (MAX_LOOKUPS, MAX_TITLES) };
         let sold = desk.shop.order_reader.top_sellers(week.first, week.last, max_lookups).await?;
         let books = sold.iter().filter_map(|seller| Some((seller.book.as_ref()?, seller.copies)));

@@ -144,7 +144,7 @@ impl Lists<'_> {
 
 /// The books to buy and the delayed ones, as far as there are any.
 async fn supply_lists(desk: &Desk, has_waiting_orders: bool) -> Vec<WorkList> {
-    let settings = desk.shop.settings.current();
+    let settings = desk.settings();
     let queue =
         if has_waiting_orders { desk.shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
     let late = desk.shop.stock.purchasing.overdue(&lines_by_book(&queue, settings.zone())).await.len();

@@ -36,7 +36,7 @@ impl Picture {
     pub(super) fn new(desk: &Desk, backups: BackupOverview, is_awaited: bool) -> Self {
         Self {
             texts: desk.texts,
-            zone: desk.shop.settings.current().zone().clone(),
+            zone: desk.settings().zone().clone(),
             token: desk.shop.people.staff.gate.form_token(&desk.session),
             key: Uuid::new_v4(),
             backups,

@@ -45,7 +45,7 @@ impl OffsiteSection {
             texts,
             setup: offsite.setup(),
             is_open: offsite.is_open_to_desk(),
-            stored: report.stored_ms.map(|at_ms| texts.moment(at_ms, desk.shop.settings.current().zone()).shown),
+            stored: report.stored_ms.map(|at_ms| texts.moment(at_ms, desk.settings().zone()).shown),
             lacks_replicas: report.lacks_replicas,
             needs_recovery_file: offsite.needs_recovery_file(),
             base_percent: report.base_percent,

@@ -100,8 +100,7 @@ impl CorrectionForm<'_> {
         let items = order.payable().lines.into_iter().map(|line| line.item);
         match self.kind {
             CorrectionKind::Reissue => {
-                let exemptions =
-                    desk.shop.settings.current().exemptions().iter().map(|one| choice(*one, texts.exemption(*one)));
+                let exemptions = desk.settings().exemptions().iter().map(|one| choice(*one, texts.exemption(*one)));
                 let exemptions = std::iter::once(Choice::new("", texts.tax().with_tax())).chain(exemptions).collect();
                 let reasons = [ReissueReason::Recipient, ReissueReason::Tax, ReissueReason::ShopDetails];
                 let mut fields = vec![
@@ -132,7 +131,7 @@ impl CorrectionForm<'_> {
                 let parts =
                     items.map(Some).chain([None]).filter(|item| corrections::creditable_cents(order, *item) > 0).map(
                         |item| {
-                            let rest = texts.money(corrections::creditable_cents(order, item), &desk.shop.currency);
+                            let rest = desk.money(corrections::creditable_cents(order, item));
                             Choice::new(
                                 item.map_or_else(|| DELIVERY.into(), |item| item.to_string()),
                                 words.part_with_rest(part_name(texts, order, item), rest),

@@ -59,7 +59,7 @@ impl Preview {
                 paragraphs.extend(desk.shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await?);
             }
         }
-        let is_told = desk.shop.settings.current().sender().is_some() && !order_rules::tasks::mails(order).is_empty();
+        let is_told = desk.settings().sender().is_some() && !order_rules::tasks::mails(order).is_empty();
         paragraphs.push(if is_told { texts.desk_outcomes().customer_is_told() } else { words.not_told() }.into());
         Ok(Self {
             paragraphs,
@@ -88,7 +88,7 @@ impl Preview {
 /// Returns what looks like a slip in a new invoice.
 fn doubts(form: &CorrectionForm<'_>, changed: &Order, recipient: &Addressee) -> Vec<String> {
     let texts = form.desk.texts;
-    let settings = form.desk.shop.settings.current();
+    let settings = form.desk.settings();
     let taxes = changed.taxes();
     let place = taxes
         .country

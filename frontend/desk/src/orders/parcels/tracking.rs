@@ -7,9 +7,8 @@ use super::ParcelsPage;
 use super::tracking_file::{self, COLUMNS, Parcel};
 use crate::access::{SellerForm, SellerUpload};
 use crate::orders::bulk::selection::{self, CONCURRENCY, Omission, OmissionCause, format_numbers};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
+use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use crate::upload::TableUpload;
-use actix_web::http::StatusCode;
 use askama::Template;
 use domain::order::Order;
 use domain::tracking::Tracking;
@@ -112,7 +111,7 @@ pub(crate) async fn preview(SellerUpload(desk, mut form): SellerUpload) -> PageR
         known: (known > 0).then(|| words.known(known)),
         faults: faults.into_iter().map(|(line, fault)| words.in_row(line, fault)).collect(),
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 /// Returns `None` if the order is shipped with this number already.
@@ -180,7 +179,7 @@ pub(crate) async fn ship(SellerForm(desk, fields): SellerForm<Vec<(String, Strin
         Notice::done(desk.texts.parcels().shipped(shipped.len() as u64))
     };
     let page = ParcelsPage { notice: Some(notice), omissions, ..ParcelsPage::new(&desk) };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 async fn ship_parcel(shop: &Shop, parcel: &Confirmation, by: &OperatorName) -> Result<(), Omission> {

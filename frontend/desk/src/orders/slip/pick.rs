@@ -4,8 +4,7 @@ use crate::access::{Desk, Seller};
 use crate::orders::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use crate::orders::list::query::ListQuery;
 use crate::orders::work_lists::{self, format_position};
-use crate::page::{DeskFrame, PageResult, Section};
-use actix_web::http::StatusCode;
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
 use domain::order::Order;
 use domain::shelf::ShelfKey;
@@ -17,7 +16,6 @@ use serve::clock;
 use session::Seen;
 use shop::order_reader::listing::{ListedOrder, OrderFilter, OrderPage, Page, Tab};
 use std::collections::BTreeMap;
-use web::page::private_page;
 
 /// Maximum orders of a picking list. More are picked in several rounds.
 const MAX_ORDERS: u32 = 500;
@@ -90,7 +88,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
         back,
         summary: texts.desk_bulk().pick_summary(copies, texts.desk_lists().orders().format(to_pack.len() as u64)),
         books,
-        moment: texts.moment(clock::now_ms(), desk.shop.settings.current().zone()).shown,
+        moment: texts.moment(clock::now_ms(), desk.settings().zone()).shown,
         withdrawn: withdrawn.map(|listed| listed.order.number).collect(),
         test_orders,
         notes: to_pack.iter().copied().filter_map(note).collect(),
@@ -98,7 +96,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
         next: part.next.map(|next| (format!("/desk/orders/pick?after={}", format_position(next)), later_orders)),
         stale: part.stale,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    ok_page(&page)
 }
 
 fn note(ListedOrder { order, customer }: &ListedOrder) -> Option<(OrderNumber, String)> {
