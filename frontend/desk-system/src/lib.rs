@@ -12,6 +12,8 @@ mod trail;
 
 pub use routes::endpoints;
 
+use actix_web::web::Data;
+use desk::access::Desk;
 use recent_counters::{Counts, RecentCounters};
 use serve::{clock, task};
 use shop::Shop;
@@ -37,6 +39,10 @@ impl System {
     /// Creates the state of the pages, without a history.
     pub fn new(shop: Arc<Shop>, clients: Clients) -> Self {
         Self { shop, clients, counters: RecentCounters::default(), trails: Trails::default() }
+    }
+
+    fn from_desk(desk: &Desk) -> &Self {
+        desk.request.app_data::<Data<Self>>().expect("the routes of these pages have their state")
     }
 
     /// Starts to record the history, as long as the frontend runs.

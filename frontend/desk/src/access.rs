@@ -106,6 +106,9 @@ pub struct AdministratorUpload<R = CommonRules>(pub Desk, pub Upload<R>);
 /// An extractor that checks the role and, if it reads a body, the token.
 pub trait Access: FromRequest {}
 
+/// All fields of a form, in their order.
+pub type Pairs = Vec<(String, String)>;
+
 /// A form that has only its token.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -213,7 +216,7 @@ async fn read_form<T: DeserializeOwned>(
     mut payload: Payload,
     required: Role,
 ) -> Result<(Desk, T), Error> {
-    let Form(fields) = Form::<Vec<(String, String)>>::from_request(request, &mut payload).await?;
+    let Form(fields) = Form::<Pairs>::from_request(request, &mut payload).await?;
     let desk = admit_to_form(request, required)?;
     let (tokens, others): (Vec<_>, Vec<_>) = fields.into_iter().partition(|(name, _)| name == "token");
     desk.check_token(tokens.first().map_or("", |(_, token)| token)).map_err(PageRefusal::from)?;

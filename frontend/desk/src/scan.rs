@@ -32,7 +32,7 @@ mod staff_discount;
 mod stock;
 pub(crate) mod unrecognised;
 
-use crate::access::{Desk, Seller, SellerForm, needs_administrator};
+use crate::access::{Desk, Pairs, Seller, SellerForm, needs_administrator};
 use crate::page::PageResult;
 use actix_web::http::StatusCode;
 use domain::{IdempotencyKey, ItemId, Problem};
@@ -76,7 +76,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
 }
 
 /// Changes or books the list.
-pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
+pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Pairs>) -> PageResult {
     let form = ScanForm::from_fields(fields)?;
     let mut editor = ListEditor::new(&desk, &form)?;
     let is_valid = editor.take_typed_copies(&form.copies);

@@ -6,7 +6,7 @@ mod page;
 mod rows;
 pub(crate) mod title;
 
-use crate::access::{Desk, Seller, SellerForm};
+use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::orders::outcome::refusal;
 use crate::page::PageResult;
 use actix_web::HttpResponse;
@@ -67,7 +67,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
 }
 
 /// Does what a button asks for. A page that is shown again keeps the ticks and numbers of the form.
-pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
+pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Pairs>) -> PageResult {
     let mut view = View { form: SupplyForm::from_fields(fields)?, ..View::default() };
     match Box::pin(act(&desk, &mut view)).await {
         Ok(Some(response)) => return Ok(response),

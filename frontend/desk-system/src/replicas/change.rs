@@ -12,7 +12,7 @@ use crate::plan::{
 };
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use actix_web::web::{Data, Path};
+use actix_web::web::Path;
 use askama::Template;
 use cluster::{ReplicaName, Tier};
 use desk::access::{Administrator, AdministratorForm, Desk};
@@ -100,13 +100,8 @@ fn difference(act: Act, name: &str, host: String) -> LayoutDiff<'_> {
 }
 
 /// Returns the consequences of the change, and the change to the layout of the cart tier, if any.
-async fn plan<'a>(
-    desk: &Desk,
-    system: &System,
-    name: &'a ReplicaName,
-    direction: Direction,
-) -> Result<(Plan, LayoutDiff<'a>), Problem> {
-    let texts = desk.texts.desk_plans();
+async fn plan<'a>(desk: &Desk, name: &'a ReplicaName, direction: Direction) -> Result<(Plan, LayoutDiff<'a>), Problem> {
+    let (system, texts) = (System::from_desk(desk), desk.texts.desk_plans());
     if (name.tier(), direction) == (Tier::Catalog, Direction::Out) {
         // A catalog that is no longer in `env.cfg` may also have left units. The call takes a moment, so the replicas are asked
         // after it.
@@ -154,56 +149,40 @@ fn page(desk: &Desk, name: &ReplicaName, direction: Direction, plan: Plan) -> Ch
     }
 }
 
-async fn show(desk: &Desk, system: &System, name: &str, direction: Direction) -> PageResult {
+async fn show(desk: &Desk, name: &str, direction: Direction) -> PageResult {
     let name = named(desk, name)?;
-    let (plan, _) = plan(desk, system, &name, direction).await?;
+    let (plan, _) = plan(desk, &name, direction).await?;
     ok_page(&page(desk, &name, direction, plan))
 }
 
-pub(crate) async fn show_leave(
-    Administrator(desk): Administrator,
-    system: Data<System>,
-    name: Path<String>,
-) -> PageResult {
-    show(&desk, &system, &name, Direction::Out).await
+pub(crate) async fn show_leave(Administrator(desk): Administrator, name: Path<String>) -> PageResult {
+    show(&desk, &name, Direction::Out).await
 }
 
-pub(crate) async fn show_join(
-    Administrator(desk): Administrator,
-    system: Data<System>,
-    name: Path<String>,
-) -> PageResult {
-    show(&desk, &system, &name, Direction::In).await
+pub(crate) async fn show_join(Administrator(desk): Administrator, name: Path<String>) -> PageResult {
+    show(&desk, &name, Direction::In).await
 }
 
 pub(crate) async fn leave(
     AdministratorForm(desk, form): AdministratorForm<ReplicaChangeForm>,
-    system: Data<System>,
     name: Path<String>,
 ) -> PageResult {
-    change(&desk, &system, &name, Direction::Out, &form).await
+    change(&desk, &name, Direction::Out, &form).await
 }
 
 pub(crate) async fn join(
     AdministratorForm(desk, form): AdministratorForm<ReplicaChangeForm>,
-    system: Data<System>,
     name: Path<String>,
 ) -> PageResult {
-    change(&desk, &system, &name, Direction::In, &form).await
+    change(&desk, &name, Direction::In, &form).await
 }
 
 /// Makes the confirmed change, unless the state of the shop now requires another one.
-async fn change(
-    desk: &Desk,
-    system: &System,
-    name: &str,
-    direction: Direction,
-    form: &ReplicaChangeForm,
-) -> PageResult {
+async fn change(desk: &Desk, name: &str, direction: Direction, form: &ReplicaChangeForm) -> PageResult {
     let texts = desk.texts.desk_plans();
     let name = named(desk, name)?;
     let act: Act = form.act.parse().map_err(|error: domain::NotValid| Problem::invalid("do", format!("{error}.")))?;
-    let (plan, difference) = plan(desk, system, &name, direction).await?;
+    let (plan, difference) = plan(desk, &name, direction).await?;
     let refuse = |plan: Plan, status, text: String| {
         let page = page(desk, &name, direction, plan);
         Ok(private_page(status, &ChangePage { notice: Some(Notice { text, refused: true }), ..page }))
@@ -216,8 +195,8 @@ async fn change(
         return refuse(plan, StatusCode::UNPROCESSABLE_ENTITY, text);
     }
     let done = match act {
-        Act::Retire => retire(desk, system, &name, form).await,
-        Act::Remove | Act::GiveUp | Act::Add => lay_out(desk, system, &name, act, &difference).await,
+        Act::Retire => retire(desk, &name, form).await,
+        Act::Remove | Act::GiveUp | Act::Add => lay_out(desk, &name, act, &difference).await,
     };
     match done {
         Ok(answer) => Ok(answer),
@@ -226,12 +205,8 @@ async fn change(
 }
 
 /// Makes one call of a retirement, and shows the result so far.
-async fn retire(
-    desk: &Desk,
-    system: &System,
-    name: &ReplicaName,
-    form: &ReplicaChangeForm,
-) -> Result<HttpResponse, Problem> {
+async fn retire(desk: &Desk, name: &ReplicaName, form: &ReplicaChangeForm) -> Result<HttpResponse, Problem> {
+    let system = System::from_desk(desk);
     let (taker, done) = system.clients.catalogs.retire(name.as_str(), false, desk.who()).await?;
     let done = form.so_far().and(done);
     let texts = desk.texts.desk_plans();
@@ -260,12 +235,11 @@ fn taken_over(texts: DeskPlanTexts, taker: &str, done: &Done) -> String {
 /// Changes the layout of the cart tier, and adds a note to the record of changes.
 async fn lay_out(
     desk: &Desk,
-    system: &System,
     name: &ReplicaName,
     act: Act,
     difference: &LayoutDiff<'_>,
 ) -> Result<HttpResponse, Problem> {
-    let epoch = system.clients.objects.lay_out(difference).await?.epoch();
+    let epoch = System::from_desk(desk).clients.objects.lay_out(difference).await?.epoch();
     tracing::info!(operator = desk.session.name(), who = %desk.who(), %name, %act, %epoch, "the layout of the carts was changed at the desk");
     let note = match act {
         Act::Add => Note::CartAdded,

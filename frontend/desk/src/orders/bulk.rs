@@ -8,7 +8,7 @@ pub(crate) mod selection;
 use super::list::query::ListQuery;
 use super::online_refund;
 use super::row::OrderRow;
-use crate::access::{Desk, Seller, SellerForm};
+use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
 use domain::{OrderNumber, Problem};
@@ -68,7 +68,7 @@ impl BulkForm {
 }
 
 /// Changes the ticked orders and returns to their list, or leads to the page that the action needs.
-pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
+pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Pairs>) -> PageResult {
     let form = BulkForm(fields);
     let query =
         SelectionQuery { numbers: form.numbers(desk.texts)?, back: ListQuery::parse(desk.texts, form.value("back"))? };

@@ -3,7 +3,7 @@
 use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::{href, load, recipient};
-use crate::access::{Desk, Seller, SellerForm};
+use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
@@ -157,10 +157,7 @@ pub(crate) async fn show(Seller(desk): Seller, number: Path<String>) -> PageResu
 }
 
 /// Saves an edit, and redirects to the order.
-pub(crate) async fn save(
-    SellerForm(desk, pairs): SellerForm<Vec<(String, String)>>,
-    number: Path<String>,
-) -> PageResult {
+pub(crate) async fn save(SellerForm(desk, pairs): SellerForm<Pairs>, number: Path<String>) -> PageResult {
     let (form, CustomerEditForm { shown_number }) = CustomerForm::split(pairs)?;
     let subject = match Subject::load(&desk, load(&desk.shop, &number).await?).await {
         Ok(subject) => subject,

@@ -4,7 +4,7 @@ use super::blocked_senders::Tally;
 use super::bulk::selection::{CONCURRENCY, SelectionQuery, format_numbers};
 use super::list::query::ListQuery;
 use super::row::OrderRow;
-use crate::access::{Desk, Seller, SellerForm};
+use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
 use domain::order::Order;
@@ -219,7 +219,7 @@ async fn same_sender(shop: &Shop, code: Option<String>, shown: &[ListedOrder]) -
 }
 
 /// Cancels the ticked orders. The form can be sent again.
-pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
+pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Pairs>) -> PageResult {
     let texts = desk.texts;
     let values = |name: &'static str| fields.iter().filter(move |(field, _)| field == name).map(|(_, value)| value);
     let back = ListQuery::parse(texts, values("back").next().map_or("", String::as_str))?;

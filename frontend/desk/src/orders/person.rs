@@ -3,7 +3,7 @@
 use super::recipient::all_facts;
 use super::row::OrderRow;
 use super::{account, load, order_numbers, payments};
-use crate::access::{Administrator, AdministratorForm, Desk};
+use crate::access::{Administrator, AdministratorForm, Desk, Pairs};
 use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
@@ -106,7 +106,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     Ok(page.show(&desk, found, StatusCode::OK).await)
 }
 
-pub(crate) async fn submit(AdministratorForm(desk, form): AdministratorForm<Vec<(String, String)>>) -> PageResult {
+pub(crate) async fn submit(AdministratorForm(desk, form): AdministratorForm<Pairs>) -> PageResult {
     let shop = &desk.shop;
     let words = desk.texts.desk_person();
     let mut page = PersonPage::new(&desk, value(&form, "q").unwrap_or_default());

@@ -5,7 +5,7 @@ use super::detail::show_result;
 use super::outcome::{Done, Rejection};
 use super::question::ask;
 use super::{href, load};
-use crate::access::{Desk, Seller, SellerForm};
+use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::page::PageResult;
 use actix_web::web::Path;
 use domain::delay::Reduction;
@@ -95,10 +95,7 @@ pub(crate) async fn submit(SellerForm(desk, form): SellerForm<SplitForm>, number
 }
 
 /// The form has the number of copies under the id of each book.
-pub(crate) async fn replace(
-    SellerForm(desk, fields): SellerForm<Vec<(String, String)>>,
-    number: Path<String>,
-) -> PageResult {
+pub(crate) async fn replace(SellerForm(desk, fields): SellerForm<Pairs>, number: Path<String>) -> PageResult {
     let order = load(&desk.shop, &number).await?;
     let typed = fields.iter().filter(|(_, copies)| !copies.is_empty());
     let copies =

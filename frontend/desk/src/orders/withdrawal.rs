@@ -4,7 +4,7 @@ use super::detail::show_result;
 use super::outcome::Done;
 use super::question::ask;
 use super::{href, load};
-use crate::access::{Desk, Seller, SellerForm};
+use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::page::PageResult;
 use actix_web::web::Path;
 use domain::calendar::parse_day;
@@ -96,10 +96,7 @@ pub(crate) async fn show(Seller(desk): Seller, number: Path<String>) -> PageResu
 }
 
 /// Records a letter.
-pub(crate) async fn record(
-    SellerForm(desk, form): SellerForm<Vec<(String, String)>>,
-    number: Path<String>,
-) -> PageResult {
+pub(crate) async fn record(SellerForm(desk, form): SellerForm<Pairs>, number: Path<String>) -> PageResult {
     let texts = desk.texts;
     let order = load(&desk.shop, &number).await?;
     let settings = desk.settings();

@@ -4,7 +4,7 @@ use super::line::ScanLine;
 use super::list::{Mode, ScanList};
 use super::staff_discount::{self, DiscountForm};
 use super::{encode, parse_list};
-use crate::access::{Desk, Seller, SellerForm};
+use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::page::{DeskFrame, PageResult, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
@@ -120,7 +120,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
 }
 
 /// Places the order, and redirects to an empty list.
-pub(crate) async fn place(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
+pub(crate) async fn place(SellerForm(desk, fields): SellerForm<Pairs>) -> PageResult {
     let (customer, form): (CustomerForm, PhoneForm) = CustomerForm::split(fields)?;
     let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
     let mut order = PhoneOrder::new(&desk, settings, customer, form)?;

@@ -1,6 +1,6 @@
 //! `/desk/to-order/titles/{id}`: the orders that wait for one title, and what staff do when it is late.
 
-use crate::access::{Desk, Seller, SellerForm};
+use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::orders::order_numbers;
 use crate::orders::outcome::refusal;
 use crate::page::{DeskFrame, Notice, PageResult, Section};
@@ -123,10 +123,7 @@ pub(crate) async fn show(Seller(desk): Seller, id: Path<String>) -> PageResult {
     TitleEditor::new(&desk, &id).await?.render(None).await
 }
 
-pub(crate) async fn submit(
-    SellerForm(desk, fields): SellerForm<Vec<(String, String)>>,
-    id: Path<String>,
-) -> PageResult {
+pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Pairs>, id: Path<String>) -> PageResult {
     let editor = TitleEditor { fields: Some(fields), ..TitleEditor::new(&desk, &id).await? };
     if editor.what == Remedy::Supplier {
         editor.change_supplier().await?;

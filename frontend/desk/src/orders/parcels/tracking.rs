@@ -5,7 +5,7 @@
 
 use super::ParcelsPage;
 use super::tracking_file::{self, COLUMNS, Parcel};
-use crate::access::{SellerForm, SellerUpload};
+use crate::access::{Pairs, SellerForm, SellerUpload};
 use crate::orders::bulk::selection::{self, CONCURRENCY, Omission, OmissionCause, format_numbers};
 use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use crate::upload::TableUpload;
@@ -166,7 +166,7 @@ impl PreviewRow {
 }
 
 /// Ships the ticked orders, each on its own.
-pub(crate) async fn ship(SellerForm(desk, fields): SellerForm<Vec<(String, String)>>) -> PageResult {
+pub(crate) async fn ship(SellerForm(desk, fields): SellerForm<Pairs>) -> PageResult {
     let values = fields.iter().filter(|(name, _)| name == "parcel").map(|(_, value)| serde_json::from_str(value));
     let parcels: Vec<Confirmation> = values.collect::<Result<_, _>>().map_err(|_| selection::invalid(desk.texts))?;
     let results =
