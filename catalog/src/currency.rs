@@ -52,16 +52,16 @@ fn is_same(one: &str, other: &str) -> bool {
 fn choose(
     stored: Option<&ShopCurrency>,
     named: Option<&str>,
-    has_promotions: bool,
+    has_sales: bool,
     now_ms: u64,
 ) -> Result<Option<ShopCurrency>, OtherCurrency> {
     match (stored, named) {
         (None, None) => {
-            Ok((!has_promotions).then(|| ShopCurrency { is_from_desk: false, chosen_ms: 0, sign: DEFAULT_SIGN.into() }))
+            Ok((!has_sales).then(|| ShopCurrency { is_from_desk: false, chosen_ms: 0, sign: DEFAULT_SIGN.into() }))
         }
         (Some(_), None) => Ok(None),
         (Some(stored), Some(named)) if stored.is_from_desk || stored.sign == named => Ok(None),
-        (Some(stored), Some(named)) if has_promotions && !is_same(&stored.sign, named) => {
+        (Some(stored), Some(named)) if has_sales && !is_same(&stored.sign, named) => {
             Err(OtherCurrency { named: named.into(), stored: stored.sign.clone() })
         }
         (_, Some(named)) => {
@@ -86,7 +86,7 @@ pub fn check_currency(place: &DataPlace) -> Result<(), Fatal> {
     }
     let data = OfflineData::at(place)?;
     let Some(stored) = data.currency()? else { return Ok(()) };
-    let chosen = choose(Some(&stored), named.as_deref(), data.has_promotions()?, 0);
+    let chosen = choose(Some(&stored), named.as_deref(), data.has_sales()?, 0);
     chosen.map(drop).map_err(|error| Fatal::Usage(error.to_string()))
 }
 
@@ -158,7 +158,7 @@ impl Currency {
         let store = Store::from_replica(&self.replica);
         let stored = store.currency().await?;
         let latest = stored.clone().max(heard);
-        let chosen = choose(latest.as_ref(), named, store.has_promotions().await?, clock::now_ms());
+        let chosen = choose(latest.as_ref(), named, store.has_sales().await?, clock::now_ms());
         let chosen = chosen.inspect_err(|error| tracing::error!(%error, "ignoring the configured currency"));
         let next = chosen.ok().flatten().or(latest);
         if let Some(next) = next.as_ref().filter(|next| Some(*next) != stored.as_ref()) {
@@ -201,9 +201,9 @@ mod tests {
     use super::{ShopCurrency, choose};
 
     /// The sign that a shop stores next.
-    fn next(stored: Option<&str>, named: Option<&str>, has_promotions: bool) -> Result<Option<String>, ()> {
+    fn next(stored: Option<&str>, named: Option<&str>, has_sales: bool) -> Result<Option<String>, ()> {
         let stored = stored.map(|sign| ShopCurrency { is_from_desk: false, chosen_ms: 7, sign: sign.into() });
-        let chosen = choose(stored.as_ref(), named, has_promotions, 3).map_err(drop)?;
+        let chosen = choose(stored.as_ref(), named, has_sales, 3).map_err(drop)?;
         assert!(chosen.is_none() || chosen > stored, "a new choice wins, also with a slow clock");
         Ok(chosen.map(|chosen| chosen.sign))
     }
@@ -220,8 +220,8 @@ mod tests {
     #[test]
     fn a_choice_at_the_desk_outranks_the_variable() {
         let at_desk = ShopCurrency { is_from_desk: true, chosen_ms: 7, sign: "CHF".into() };
-        for has_promotions in [false, true] {
-            assert_eq!(choose(Some(&at_desk), Some("£"), has_promotions, 9), Ok(None));
+        for has_sales in [false, true] {
+            assert_eq!(choose(Some(&at_desk), Some("£"), has_sales, 9), Ok(None));
         }
         assert!(at_desk > ShopCurrency { is_from_desk: false, chosen_ms: 9, sign: "£".into() });
     }

@@ -67,8 +67,8 @@ impl Store {
     }
 
     /// Whether the shop has sold anything.
-    pub(crate) async fn has_promotions(&self) -> Result<bool, ReadError> {
-        self.0.read(stranded::has_promotions).await
+    pub(crate) async fn has_sales(&self) -> Result<bool, ReadError> {
+        self.0.read(stranded::has_sales).await
     }
 
     /// The book with this id, with its accounts.

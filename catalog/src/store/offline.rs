@@ -39,8 +39,8 @@ impl OfflineData {
     }
 
     /// Whether the shop has sold anything.
-    pub(crate) fn has_promotions(&self) -> Result<bool, ReadError> {
-        Ok(self.0.read(stranded::has_promotions)?)
+    pub(crate) fn has_sales(&self) -> Result<bool, ReadError> {
+        Ok(self.0.read(stranded::has_sales)?)
     }
 
     /// The states of at most `limit` books with ids above `after`, by id.

@@ -48,7 +48,7 @@ pub struct CatalogDetail {
     /// The state of its search index, as text.
     pub search: String,
     /// Whether any book has a reduced price.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(rename = "has_sale", skip_serializing_if = "std::ops::Not::not")]
     pub has_promotion: bool,
     /// Number of units that it may sell alone.
     pub units_held: Option<u64>,
@@ -74,8 +74,8 @@ impl CatalogDetail {
     }
 
     /// Reads [`Self::has_promotion`] alone, which every page needs.
-    pub fn reports_sale(detail: &Value) -> bool {
-        detail.get("has_promotion") == Some(&Value::Bool(true))
+    pub fn reports_promotion(detail: &Value) -> bool {
+        detail.get("has_sale") == Some(&Value::Bool(true))
     }
 
     /// Reads whether some copies are out of the catalog's reach, which every cart needs.

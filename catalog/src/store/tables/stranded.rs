@@ -43,7 +43,7 @@ pub(crate) fn rights(from: &dyn Data, actors: &BTreeSet<ActorId>) -> sql::Result
 }
 
 /// Whether any actor has sold anything.
-pub(crate) fn has_promotions(from: &dyn Data) -> sql::Result<bool> {
+pub(crate) fn has_sales(from: &dyn Data) -> sql::Result<bool> {
     Ok(first(from, ANY_SALE, (), |_| Ok(()))?.is_some())
 }
 

@@ -14,7 +14,7 @@ pub struct ImportSettings {
     pub country: Option<String>,
     pub suppliers: Vec<SupplierSettings>,
     /// `None` from a frontend of an earlier release.
-    #[serde(default)]
+    #[serde(default, rename = "sale_rules")]
     pub promotion_rules: Option<PromotionRules>,
 }
 

@@ -46,7 +46,7 @@ impl Catalogs {
     /// Whether a catalog has reported that books are on sale. This sends no request.
     pub fn has_promotion(&self) -> bool {
         let view = self.fleet().view();
-        view.iter().any(|seen| seen.state == State::Ready && CatalogDetail::reports_sale(&seen.detail))
+        view.iter().any(|seen| seen.state == State::Ready && CatalogDetail::reports_promotion(&seen.detail))
     }
 
     async fn change_books(&self, path: &str, request: &(impl Serialize + Sync)) -> Result<Vec<ItemState>, Problem> {
