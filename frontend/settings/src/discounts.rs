@@ -39,7 +39,7 @@ impl ShopSettings {
     }
 
     /// Whether the basket and the checkout ask for a discount code.
-    pub fn has_codes(&self) -> bool {
+    pub fn has_had_codes(&self) -> bool {
         !self.text(Setting::HasCodes).is_empty()
     }
 }

@@ -204,10 +204,7 @@ async fn edit_in_turn(seed: u64, rounds: usize, restarts: u128) {
             }
             assert_eq!(found, expected, "seed {seed}, round {round}");
             let has_codes = found.keys().any(|(kind, _)| *kind == Kind::Code);
-            assert!(
-                !has_codes || shop.settings.current().text(Setting::HasCodes) == "yes",
-                "seed {seed}, round {round}"
-            );
+            assert_eq!(shop.buying.codes.are_offered().await, has_codes, "seed {seed}, round {round}");
         }
     }
     let has_successor = stage.world.all_objects().keys().any(|key| key.as_str() == "shop/settings+");

@@ -14,10 +14,14 @@ use session::rate_limiter::{Address, RateLimited};
 use settings::{Setting, SettingsStore};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::time::Duration;
 use store::{Edit, Kind, Store, Table};
 
 pub const MAX_CODES: usize = 1_000;
 const CODE: Kind<DiscountCode> = Kind::json("", "code");
+/// How long the cart and the checkout may take to notice the first code, or the end of the last one.
+const CACHE_TIME: Duration = Duration::from_secs(2);
+const READ_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Why a customer does not get a code's discount. The texts are those of the API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -145,7 +149,7 @@ impl Codes {
     /// Adds a code, or replaces the one that is called `former`.
     pub async fn save(&self, code: &DiscountCode, former: Option<&CodeName>) -> Result<Saved, Problem> {
         // First, so that no code exists for which the checkout has no field.
-        self.announce(true).await?;
+        save_internal_setting(&self.settings, &self.currency, Setting::HasCodes, "yes".into()).await?;
         let save = |codes: &mut Edit| {
             let is_replaced = former.is_some_and(|former| codes.has(&CODE, former.as_str()));
             match codes.get(&CODE, code.name.as_str()) {
@@ -160,39 +164,21 @@ impl Codes {
             codes.put(&CODE, code.name.as_str(), code);
             Saved::Done
         };
-        let saved = self.table.change(save).await?;
-        // Again, because a colleague may have deleted the only other code meanwhile.
-        if let Err(problem) = self.announce(true).await {
-            tracing::info!(error = problem.detail, "can't check that the checkout still asks for a discount code");
-        }
-        Ok(saved)
+        Ok(self.table.change(save).await?)
     }
 
     /// Deletes a code, and returns it. Orders keep their discount.
     pub async fn delete(&self, name: &CodeName) -> Result<Option<DiscountCode>, Problem> {
-        let deleted = self.table.change(|codes| codes.remove(&CODE, name.as_str())).await?;
-        if let Err(problem) = self.withdraw_announcement().await {
-            tracing::info!(error = problem.detail, "the checkout may still ask for a discount code");
-        }
-        Ok(deleted)
+        Ok(self.table.change(|codes| codes.remove(&CODE, name.as_str())).await?)
     }
 
-    /// Stops asking customers for a code, if a quorum knows of none.
-    async fn withdraw_announcement(&self) -> Result<(), Problem> {
-        let has_none = async || self.table.certain().await.is_ok_and(|codes| codes.is_empty());
-        if has_none().await {
-            self.announce(false).await?;
-            // A colleague may have saved a code meanwhile.
-            if !has_none().await {
-                self.announce(true).await?;
-            }
+    /// Whether to ask customers for a code. A shop that has never had one does not read the table for this.
+    pub async fn are_offered(&self) -> bool {
+        if !self.settings.current().has_had_codes() {
+            return false;
         }
-        Ok(())
-    }
-
-    /// Tells all frontends whether to ask customers for a code.
-    async fn announce(&self, has_codes: bool) -> Result<(), Problem> {
-        let text = if has_codes { "yes" } else { "" };
-        save_internal_setting(&self.settings, &self.currency, Setting::HasCodes, text.into()).await
+        let codes = self.table.recent(CACHE_TIME, READ_TIMEOUT).await;
+        // A table that could not be read may have codes.
+        !codes.exists() || !codes.is_empty()
     }
 }

@@ -400,7 +400,7 @@ async fn render_page(
     }
     let price_note = PriceNote::new(shop, texts, &classes);
     let obstacles = obstacles(shop, request, session, cart, &words).await;
-    let empty_field = (frame.shop.has_codes() && !cart.lines.is_empty()).then(CodeField::default);
+    let empty_field = (!cart.lines.is_empty() && shop.buying.codes.are_offered().await).then(CodeField::default);
     let page = CartPage {
         frame,
         cart: words,

@@ -257,7 +257,7 @@ impl CheckoutVisit<'_> {
                     waiting_terms(settings, texts, payment, gets_mails, waits.needs_only_confirmation())
                 }
             }),
-            code: code_field.or_else(|| settings.has_codes().then(CodeField::default)),
+            code: code_field.or(shop.buying.codes.are_offered().await.then(CodeField::default)),
             cart: words,
             waits,
             amount: summary.total_cents.map_or_else(|| OPEN.into(), |cents| cents.to_string()),
