@@ -48,6 +48,10 @@ impl Contents {
         self.shards.iter().any(|shard| !shard.objects.is_empty())
     }
 
+    pub fn by_shard(&self) -> impl Iterator<Item = Self> {
+        self.shards.iter().map(|shard| Self::new(vec![Arc::clone(shard)], self.is_certain))
+    }
+
     pub fn is_empty(&self) -> bool {
         self.lines().next().is_none()
     }
@@ -92,7 +96,7 @@ impl Contents {
         let mut edit = Edit::new(self.clone());
         change(&mut edit);
         for (shard, writes) in self.shards.iter_mut().zip(&edit.writes) {
-            let open = shard.open_position(true);
+            let open = shard.open_position();
             let author = Author { actor: shop_actor(u128::from(process) << 8 | open as u128), stamp: process };
             let states = shard.edited(open, writes, author)?;
             if let Some(edited) = shard.with_states(states.iter().map(|(position, state)| (*position, state))) {
@@ -162,7 +166,9 @@ impl Edit {
         change(&mut record);
         let mut fields = (kind.encode)(kind, &record);
         fields.retain(|name, value| before.get(name) != Some(value));
-        self.write(self.shard_of(key), kind.item(key), Write::Update(fields));
+        if !fields.is_empty() {
+            self.write(self.shard_of(key), kind.item(key), Write::Update(fields));
+        }
     }
 
     /// Removes a record, and returns it.

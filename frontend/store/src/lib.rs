@@ -5,7 +5,7 @@
 //!
 //! **A write touches only its own key.** Suppose one person lowers a discount code while another, at a frontend that has not seen
 //! this yet, saves a second code. The second write says nothing about the first code, so both edits stay when the replicas merge.
-//! Of two writes to the same key, the later one wins, and a write wins over a removal that had not seen it.
+//! Of two writes to the same key, the later one wins. A `put` wins over a removal that had not seen it.
 //!
 //! **Quorums.** [`Table::read`] and [`Table::change`] work as long as one replica responds. A decision that an outdated replica must
 //! not influence uses [`Table::certain`], and the writes that it has to see use [`Table::with_quorum`].

@@ -82,11 +82,14 @@ impl Shard {
         merged
     }
 
-    /// Returns the position of the object that takes new writes. Only a quorum can tell that a full object has no successor yet. Until
-    /// then, the full object takes them: the replicas allow far more actors than [`FULL`].
-    pub(crate) fn open_position(&self, is_certain: bool) -> usize {
-        let needs_successor = is_certain && self.objects.last().is_some_and(is_full);
-        if needs_successor { self.objects.len() } else { self.objects.len().saturating_sub(1) }
+    /// Whether the next write begins a successor.
+    pub(crate) fn needs_successor(&self) -> bool {
+        self.objects.last().is_some_and(is_full)
+    }
+
+    /// Returns the position of the object that takes new writes.
+    pub(crate) fn open_position(&self) -> usize {
+        if self.needs_successor() { self.objects.len() } else { self.objects.len().saturating_sub(1) }
     }
 
     /// Applies the writes, as an actor of the object at `open`. Returns the new states by position: that of this object, and those of

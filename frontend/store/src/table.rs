@@ -114,12 +114,13 @@ impl Table {
     }
 
     async fn write(&self, before: &Contents, writes: &[Writes], read_at: Instant) -> Result<(), StoreError> {
-        // A change that finds nothing to do may repeat one that has reached too few replicas.
+        // Only a quorum can tell that a full object has no successor yet.
+        if !before.is_certain() && before.shards.iter().any(|shard| shard.needs_successor()) {
+            return Err(ObjectsError::Unreachable.into());
+        }
+        // Also an unchanged state is written if it needs a quorum, because an earlier try may have reached too few replicas.
         let due = (0..writes.len()).filter(|shard| self.needs_quorum || !writes[*shard].is_empty());
-        let write = |shard: usize| {
-            let open = before.shards[shard].open_position(before.is_certain());
-            self.shards[shard].write(&before.shards[shard], open, &writes[shard], read_at)
-        };
+        let write = |shard: usize| self.shards[shard].write(&before.shards[shard], &writes[shard], read_at);
         let quorums = try_join_all(due.map(write)).await?;
         if self.needs_quorum && quorums.contains(&false) { Err(StoreError::NoQuorum) } else { Ok(()) }
     }
@@ -166,14 +167,16 @@ impl StoredShard {
                 break;
             }
         }
-        // All at once, because a record that has moved is missing from its old object.
+        // A record that has moved is missing from its old object, and only a quorum is sure to have its new entry.
+        states.retain(|position, _| has_quorum || !known.objects.get(*position).is_some_and(shard::is_full));
         self.remember(&states);
         Ok(has_quorum)
     }
 
     /// Applies writes to the state that they were decided on, so that they remove nothing that has arrived since. Returns whether a
     /// quorum has stored them.
-    async fn write(&self, before: &Shard, open: usize, writes: &Writes, read_at: Instant) -> Result<bool, StoreError> {
+    async fn write(&self, before: &Shard, writes: &Writes, read_at: Instant) -> Result<bool, StoreError> {
+        let open = before.open_position();
         let mut states = BTreeMap::new();
         let edit = |object: &mut Object, author| {
             states = before.edited(open, writes, author)?;

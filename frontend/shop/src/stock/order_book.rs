@@ -103,7 +103,12 @@ impl OrderBook {
             line.open_copies() > 0 || line.receipts.values().any(|(_, day)| today <= add_days(*day, KEPT_DAYS))
         };
         let lines = self.lines().filter(|(.., line)| is_kept(line));
-        let lines = lines.map(|(item, form, line)| (format!("{item} {form}"), Entry::Line(line.clone())));
+        let lines: Vec<_> = lines.map(|(item, form, line)| (format!("{item} {form}"), line)).collect();
+        for (key, line) in &lines {
+            // Field by field, so that no other receipt is written again.
+            edit.update(&ENTRY, key, |entry| *entry = Entry::Line((*line).clone()));
+        }
+        let lines = lines.into_iter().map(|(key, line)| (key, Entry::Line(line.clone())));
         let wishes = self.wishes.iter().map(|(item, wish)| (format!("{item} {WISH}"), Entry::Wish(wish.clone())));
         edit.put_all(&ENTRY, &lines.chain(wishes).collect());
     }
@@ -152,9 +157,10 @@ impl OrderBook {
     /// Sets the copies of a title that a delivery has brought. The oldest line gets them first.
     pub(super) fn set_receipt(&mut self, delivery: &str, item: ItemId, copies: u32, day: Date) {
         let mut lines: Vec<_> = self.lines.get_mut(&item).into_iter().flat_map(BTreeMap::values_mut).collect();
-        lines.sort_by_key(|line| (!line.receipts.contains_key(delivery), line.day));
+        lines.sort_by_key(|line| (line.receipts.get(delivery).is_none_or(|(copies, _)| *copies == 0), line.day));
         let needs = lines.into_iter().map(|line| {
-            line.receipts.remove(delivery);
+            // A field that is only removed would come back with the next receipt at an outdated frontend.
+            line.receipts.entry(delivery.into()).and_modify(|(copies, _)| *copies = 0);
             let open = line.open_copies();
             (line, open)
         });
@@ -175,13 +181,23 @@ mod tests {
         for key in [1, 1, 2] {
             book.mark_ordered(Uuid::from_u128(key), "A", &[(item, 2)].into(), day);
         }
-        for (delivery, copies, open) in [("a", 3, 1), ("a", 3, 1), ("a", 0, 4), ("b", 9, 0)] {
+        for (delivery, copies, open) in [("a", 3, 1), ("a", 3, 1), ("a", 0, 4), ("b", 9, 0), ("b", 3, 1)] {
             book.set_receipt(delivery, item, copies, day);
             table.edit_as(1, |edit| book.write(edit, day)).expect("room");
             book = OrderBook::from_table(&table);
             assert_eq!(book.on_order(item), open);
         }
-        table.edit_as(1, |edit| book.write(edit, add_days(day, KEPT_DAYS + 1))).expect("room");
+        // One frontend undoes a delivery, while another books one on the same lines.
+        let mut outdated = table.clone();
+        for (process, table, delivery, copies) in [(2, &mut table, "b", 0), (3, &mut outdated, "c", 1)] {
+            let mut book = book.clone();
+            book.set_receipt(delivery, item, copies, day);
+            table.edit_as(process, |edit| book.write(edit, day)).expect("room");
+        }
+        table.merge(&outdated);
+        assert_eq!(OrderBook::from_table(&table).on_order(item), 3);
+        book.set_receipt("d", item, 1, day);
+        table.edit_as(4, |edit| book.write(edit, add_days(day, KEPT_DAYS + 1))).expect("room");
         assert!(table.is_empty());
     }
 }

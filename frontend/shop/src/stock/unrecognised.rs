@@ -58,17 +58,17 @@ impl Record for WaitingCopies {
 
 pub struct UnrecognisedBooks {
     table: Table,
-    is_possible: bool,
+    store: Store,
 }
 
 impl UnrecognisedBooks {
     pub(crate) fn new(store: &Store) -> Self {
-        Self { table: store.table("shop", "set-aside"), is_possible: !store.is_none() }
+        Self { table: store.table("shop", "set-aside"), store: store.clone() }
     }
 
     /// Whether the shop has cart replicas to store them.
-    pub const fn is_possible(&self) -> bool {
-        self.is_possible
+    pub fn is_possible(&self) -> bool {
+        !self.store.is_none()
     }
 
     pub async fn list(&self) -> Result<Vec<WaitingCopies>, Problem> {

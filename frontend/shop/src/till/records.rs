@@ -360,12 +360,9 @@ impl Records {
 }
 
 fn batch_texts(table: &Contents, name: &str) -> BTreeSet<String> {
-    // Releases up to 0.6 stored one set without a name, and the batch's name among its texts.
-    let mut unnamed = table.set("");
-    if !unnamed.remove(name) {
-        unnamed.clear();
-    }
-    &unnamed | &table.set(name)
+    // Releases up to 0.6 stored a set without a name in each shard, and the batch's name among its texts.
+    let unnamed = table.by_shard().map(|shard| shard.set("")).filter(|texts| texts.contains(name));
+    unnamed.flatten().filter(|text| text != name).chain(table.set(name)).collect()
 }
 
 #[cfg(test)]
