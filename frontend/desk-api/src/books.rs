@@ -176,9 +176,9 @@ async fn bring_back(token: ManagerToken, item: Path<String>) -> ApiResult {
 }
 
 async fn set_archived(ManagerToken(shop, by): ManagerToken, item: &str, archived: bool) -> ApiResult {
-    let books = BookSelection::Ids(vec![load(shop, item).await?.id]);
+    let books = BookSelection::Ids(vec![load(&shop, item).await?.id]);
     shop.stock.inventory.set_archived(books, archived, &by).await?;
-    respond_with(shop, load(shop, item).await?).await
+    respond_with(&shop, load(&shop, item).await?).await
 }
 
 /// Starts the description of an operation on one book.

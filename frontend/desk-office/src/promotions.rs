@@ -138,7 +138,7 @@ impl<'a> PromotionEditor<'a> {
         let books = desk.shop.books.browse.known_books(items.into_iter().collect()).await?;
         let mut books: Vec<ItemState> = books.values().map(|book| book.state().clone()).collect();
         books.sort_by_cached_key(|book| book.title.value.to_lowercase());
-        let settings = desk.shop.settings.loaded().await?;
+        let settings = desk.loaded_settings().await?;
         Ok(Self { desk, settings, form, books })
     }
 
@@ -204,11 +204,10 @@ impl<'a> PromotionEditor<'a> {
     }
 
     fn read_terms(&self) -> Result<PromotionTerms, Vec<Error>> {
-        let texts = self.desk.texts;
-        let (words, currency) = (texts.desk_discounts(), &self.desk.shop.currency);
+        let (words, currency) = (self.desk.texts.desk_discounts(), &self.desk.shop.currency);
         let PromotionForm { percent, price, first_day, last_day, .. } = &self.form;
         let markdown = match (percent.trim(), price.trim()) {
-            ("", price) if !price.is_empty() => match parse_price(texts, currency, price) {
+            ("", price) if !price.is_empty() => match parse_price(self.desk.texts, currency, price) {
                 Ok(price) if price.is_zero() => Err(Error::in_field("price", words.invalid_amount())),
                 Ok(price) => Ok(Markdown::Price(price)),
                 Err(message) => Err(Error::in_field("price", message)),
@@ -218,7 +217,7 @@ impl<'a> PromotionEditor<'a> {
                 .ok_or_else(|| Error::in_field("percent", words.invalid_percent(Markdown::MAX_PERCENT))),
             _ => Err(Error::in_field("price", words.percent_or_price())),
         };
-        match (markdown, read_days(texts, [first_day, last_day], self.settings.today())) {
+        match (markdown, read_days(self.desk.texts, [first_day, last_day], self.settings.today())) {
             (Ok(markdown), Ok(days)) => Ok(PromotionTerms {
                 markdown,
                 days,
@@ -270,8 +269,7 @@ impl<'a> PromotionEditor<'a> {
     }
 
     fn fields(&self, errors: &[Error], has_focus: bool) -> Fields {
-        let texts = self.desk.texts;
-        let (words, form) = (texts.desk_discounts(), &self.form);
+        let (words, form) = (self.desk.texts.desk_discounts(), &self.form);
         let field = |name, label, value: &str, keyboard| Field {
             value: value.into(),
             max: 12,
@@ -284,8 +282,8 @@ impl<'a> PromotionEditor<'a> {
                 ..field("price", words.sale_price(), &form.price, "decimal")
             },
         ];
-        fields.extend(day_fields(texts, [&form.first_day, &form.last_day]));
-        Fields::new(texts, fields, errors)
+        fields.extend(day_fields(self.desk.texts, [&form.first_day, &form.last_day]));
+        Fields::new(self.desk.texts, fields, errors)
     }
 
     fn render(

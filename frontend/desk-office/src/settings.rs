@@ -47,7 +47,7 @@ const WITH_PROPOSALS: &str = "with-proposals";
 pub(super) async fn show(Administrator(desk): Administrator) -> PageResult {
     // Another frontend may have changed the settings a moment ago.
     desk.shop.settings.refresh().await;
-    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.loaded_settings().await?;
     let words: Vec<&str> = desk.request.query_string().split(['=', '&']).collect();
     let section = SettingsSection::ALL.into_iter().find(|section| words.contains(&section.name()));
     let remarks = [

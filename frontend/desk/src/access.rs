@@ -57,6 +57,11 @@ impl Desk {
         self.shop.settings.current()
     }
 
+    /// Like [`Self::settings`], but fails if they have never been read.
+    pub async fn loaded_settings(&self) -> Result<Arc<ShopSettings>, Problem> {
+        Ok(self.shop.settings.loaded().await?)
+    }
+
     /// Formats an amount in the shop's currency and the operator's language.
     pub fn money(&self, cents: u64) -> String {
         self.texts.money(cents, &self.shop.currency)

@@ -62,16 +62,15 @@ struct CardRow {
 
 impl CardRow {
     fn new(desk: &Desk, history: &CardHistory) -> Option<Self> {
-        let texts = desk.texts;
         let (issued_ms, card) = history.balance.issue?;
         Some(Self {
             id: history.id,
             ending: card.ending.to_string(),
-            origin: wording::origin(texts, card.origin),
-            day: texts.day(desk.settings().zone().day(issued_ms)),
+            origin: wording::origin(desk.texts, card.origin),
+            day: desk.texts.day(desk.settings().zone().day(issued_ms)),
             value: desk.money(card.cents),
             balance: desk.money(history.balance.remaining_cents()),
-            state: wording::state(texts, history),
+            state: wording::state(desk.texts, history),
         })
     }
 }
@@ -195,15 +194,14 @@ async fn find(desk: &Desk, typed: &str) -> Result<String, FormRefusal> {
 }
 
 async fn issue(desk: &Desk, form: &mut CardsForm) -> Result<String, FormRefusal> {
-    let texts = desk.texts;
-    let cents = read_amount(texts, &desk.shop.currency, &form.amount)?;
+    let cents = read_amount(desk.texts, &desk.shop.currency, &form.amount)?;
     let large_cents = if has_decimals(&desk.shop.currency) { LARGE_CENTS } else { LARGE_WHOLE_CENTS };
     if cents > large_cents && form.confirmed_amount != form.amount {
         form.confirmed_amount.clone_from(&form.amount);
-        return Err(FormRefusal::invalid(texts.desk_gift_cards().large_amount(desk.money(cents))));
+        return Err(FormRefusal::invalid(desk.texts.desk_gift_cards().large_amount(desk.money(cents))));
     }
     let origin = form.origin.filter(|origin| CardOrigin::BY_HAND.contains(origin));
-    let (origin, key) = origin.zip(form.key.parse::<Uuid>().ok()).ok_or_else(|| FormRefusal::incomplete(texts))?;
+    let (origin, key) = origin.zip(form.key.parse::<Uuid>().ok()).ok_or_else(|| FormRefusal::incomplete(desk.texts))?;
     let card = desk.shop.gift_cards.issue(cents, origin, &IdempotencyKey::fresh(key), desk.who()).await;
     let card = card.map_err(|error| FormRefusal::new(desk, error))?;
     // The key leads to the code only for this member of staff.

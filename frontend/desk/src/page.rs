@@ -2,18 +2,16 @@
 
 use crate::access::Desk;
 use crate::icons::Icon;
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use std::fmt::Display;
 use std::ops::Deref;
 use text::Texts;
-use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
 use web::visitor;
 
-/// What a handler returns. The middleware turns an error into a page.
-pub type PageResult = Result<HttpResponse, PageRefusal>;
+pub use web::failure::PageResult;
 
 /// Shows a page with status 200.
 pub fn ok_page(page: &impl Template) -> PageResult {

@@ -13,7 +13,7 @@ use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
-use domain::{MINUTE_MS, OrderNumber, Problem};
+use domain::{MINUTE_MS, OrderNumber};
 use futures::{StreamExt as _, future, stream};
 use questions::Group;
 use serve::clock;
@@ -95,7 +95,7 @@ async fn customers(desk: &Desk, questions: &[OpenQuestion]) -> Customers {
     stream::iter(orders).map(load).buffered(CONCURRENT_ORDERS).filter_map(future::ready).collect().await
 }
 
-async fn till_page(desk: &Desk, status: StatusCode, report: Report) -> Result<HttpResponse, Problem> {
+async fn till_page(desk: &Desk, status: StatusCode, report: Report) -> PageResult {
     let till = &desk.shop.till;
     let state = till.state().await?;
     let all = state.questions();
@@ -113,7 +113,7 @@ async fn till_page(desk: &Desk, status: StatusCode, report: Report) -> Result<Ht
 }
 
 pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
-    Ok(till_page(&desk, StatusCode::OK, Report::default()).await?)
+    till_page(&desk, StatusCode::OK, Report::default()).await
 }
 
 /// Redirects a reload of a form's address.

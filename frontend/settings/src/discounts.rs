@@ -38,7 +38,7 @@ impl ShopSettings {
         DiscountRules { cap: self.discount_cap(), home: self.country(), unit: smallest_coin(currency) }
     }
 
-    /// Whether the basket and the checkout ask for a discount code.
+    /// Whether the shop has ever had a discount code.
     pub fn has_had_codes(&self) -> bool {
         !self.text(Setting::HasCodes).is_empty()
     }

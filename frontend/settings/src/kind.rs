@@ -10,7 +10,7 @@ pub(crate) const LINE: usize = 200;
 pub(crate) const PARAGRAPH: usize = 1_000;
 /// Maximum bytes of a text with a line for each row.
 pub(crate) const TABLE: usize = 20_000;
-/// Maximum bytes of the text of a page.
+/// Maximum bytes of the text of a page. Earlier releases read no more.
 const PAGE: usize = 58_807;
 const _: () = assert!(PAGE <= store::MAX_TEXT_BYTES);
 const MAX_DAYS: u16 = 365;

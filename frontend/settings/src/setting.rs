@@ -150,7 +150,7 @@ settings! {
         desk_discounts.prepayment, desk_discounts.prepayment_hint;
     /// The highest discount on new books; empty for that of the shop's country.
     FixedPrices: "fixed_prices", Choice(&FIXED_PRICE_CHOICES), desk_discounts.fixed_prices, desk_discounts.fixed_prices_hint;
-    /// Not empty while the shop has discount codes, so that a checkout need not read them to know.
+    /// Not empty once the shop has had a discount code, so that the checkout of other shops need not read the codes.
     HasCodes: "has_codes", Internal(LINE), desk_discounts.codes;
     /// Not empty once the shop has issued a gift card.
     HasGiftCards: "has_gift_cards", Internal(LINE), gift_cards.title;

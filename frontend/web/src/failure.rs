@@ -18,6 +18,9 @@ use shop::buying::checkout::PurchaseError;
 use std::num::NonZeroU16;
 use text::{Link, Texts, TitledText};
 
+/// What the handler of a page returns. The middleware turns an error into a page.
+pub type PageResult = Result<HttpResponse, PageRefusal>;
+
 /// An error that is shown as a page.
 #[derive(Debug, thiserror::Error)]
 #[error("{problem}")]

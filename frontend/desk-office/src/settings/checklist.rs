@@ -30,7 +30,7 @@ pub(crate) struct MarkForm {
 }
 
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
-    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.loaded_settings().await?;
     let (checklist, _) = Checklist::read(&desk).await;
     let page =
         ChecklistPage { frame: desk.frame(Section::Settings, desk.texts.desk_settings().checklist_title()), checklist };

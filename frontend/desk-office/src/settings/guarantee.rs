@@ -91,7 +91,7 @@ pub(crate) async fn remove(AdministratorForm(desk, choice): AdministratorForm<La
 }
 
 async fn store(desk: &Desk, setting: Setting, text: String) -> PageResult {
-    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.loaded_settings().await?;
     let form = SettingsForm { texts: [(setting, text)].into(), ..SettingsForm::default() };
     let Err(Unsaved { status, errors, notice, .. }) = save(desk, &form).await else {
         return Ok(see_other("/desk/settings/legal/guarantee?saved"));

@@ -85,7 +85,7 @@ fn find(desk: &Desk) -> Result<Setting, Problem> {
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     let setting = find(&desk)?;
     desk.shop.settings.refresh().await;
-    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.loaded_settings().await?;
     let draft = desk.shop.settings.draft(&SettingsForm::default());
     let notice = (desk.request.query_string() == "saved").then(|| Notice::done(desk.texts.desk().saved()));
     let page = LegalPage::new(&desk, setting, (&draft, &[]));
@@ -96,7 +96,7 @@ pub(crate) async fn change(
     AdministratorForm(desk, LegalForm { baseline, text }): AdministratorForm<LegalForm>,
 ) -> PageResult {
     let setting = find(&desk)?;
-    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.loaded_settings().await?;
     let form = SettingsForm { texts: [(setting, text)].into(), baseline, ..SettingsForm::default() };
     let Err(Unsaved { status, draft, errors, notice }) = save(&desk, &form).await else {
         return Ok(see_other(&format!("/desk/settings/legal/{}?saved", setting.name())));

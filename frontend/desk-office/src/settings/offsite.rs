@@ -15,7 +15,6 @@ use askama::Template;
 use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::backup_warnings::PATH as BACKUPS_PATH;
 use desk::page::{DeskFrame, PageResult, Section, ok_page};
-use domain::Problem;
 use domain::note::Note;
 use operations::offsite_copy::{
     BucketField, BucketSettings, Cause, KeyPair, RecoveryFile, Setup, Target, TestReport, explain,
@@ -104,7 +103,7 @@ pub(crate) struct OffsiteForm {
 }
 
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
-    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.loaded_settings().await?;
     if !desk.operations().offsite.is_open_to_desk() && !matches!(desk.operations().offsite.setup(), Setup::Desk(_)) {
         return Ok(see_other(BACKUPS_PATH));
     }
@@ -112,7 +111,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
 }
 
 pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<OffsiteForm>) -> PageResult {
-    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.loaded_settings().await?;
     if !desk.operations().offsite.is_open_to_desk() && !matches!(form.button, Button::Stop) {
         return Ok(see_other(BACKUPS_PATH));
     }

@@ -7,7 +7,6 @@ use actix_web::http::StatusCode;
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::page::{DeskFrame, Notice, PageResult, Section};
-use domain::Problem;
 use domain::account::Email;
 use serde::Deserialize;
 use settings::Setting;
@@ -46,7 +45,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> HttpResponse {
 }
 
 pub(crate) async fn send(AdministratorForm(desk, form): AdministratorForm<TestMailForm>) -> PageResult {
-    let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let settings = desk.loaded_settings().await?;
     let is_own = |to: &Email| settings.text(Setting::Email).parse().is_ok_and(|own| is_same_address(&own, to));
     let mut page = TestMailPage::new(&desk);
     match form.to.trim().parse::<Email>() {

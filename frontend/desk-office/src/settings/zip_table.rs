@@ -87,7 +87,7 @@ struct PageQuery {
 
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     desk.shop.settings.refresh().await;
-    desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    desk.loaded_settings().await?;
     let PageQuery { previous } = desk.query()?;
     let notice = previous.as_ref().map(|_| Notice::done(desk.texts.zip_tax().saved()));
     ok_page(&ZipTablePage { previous, ..ZipTablePage::new(&desk, notice) })
@@ -112,7 +112,7 @@ pub(crate) async fn upload(AdministratorUpload(desk, mut form): AdministratorUpl
         Err((status, message)) => return Ok(private_page(status, &refusal(message))),
     };
     desk.shop.settings.refresh().await;
-    let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let settings = desk.loaded_settings().await?;
     let rates = zip_file::merge(&settings.pricing.zip_rates, rates);
     if rates.0.len() > MAX_CODES {
         let message = texts.parcels().long_file(texts.number(MAX_CODES as u64));

@@ -218,7 +218,7 @@ async fn retire(desk: &Desk, name: &ReplicaName, form: &ReplicaChangeForm) -> Re
     let page = page(desk, name, Direction::Out, retired_already(texts, name.as_str(), runs));
     let text = taken_over(texts, &taker, &done);
     let so_far = done.unfinished.then_some(done);
-    ok_page(&ChangePage { notice: Some(Notice { text, refused: false }), so_far, ..page })
+    Ok(private_page(StatusCode::OK, &ChangePage { notice: Some(Notice::done(text)), so_far, ..page }))
 }
 
 /// Describes what the catalog took over.

@@ -42,15 +42,15 @@ pub(super) async fn for_order(desk: &Desk, order: &Order) -> Vec<DocumentWarning
 
 /// Says what to do about an invoice that needs the buyer's address, and lacks it.
 async fn address_warning(desk: &Desk, order: &Order) -> Option<&'static str> {
-    let shop = &desk.shop;
-    let settings = shop.settings.current();
+    let settings = desk.shop.settings.current();
     let cents = Some(order.payable_amounts().total_cents()).filter(|cents| settings.needs_buyer_address(*cents))?;
     if order.invoice().is_none() {
         return settings
-            .lacks_buyer_address(&shop.order_reader.customer(order).await?, cents)
+            .lacks_buyer_address(&desk.shop.order_reader.customer(order).await?, cents)
             .then(|| desk.texts.duties().add_address());
     }
-    let recipient = shop
+    let recipient = desk
+        .shop
         .orders
         .documents
         .recipient(order_rules::corrections::open_invoice(order).ok()?.letterhead.address)

@@ -80,12 +80,12 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     let texts = desk.texts;
     let NumberQuery { number } = desk.query()?;
     if !number.trim().is_empty() {
-        return Ok(search::open(&desk, number.trim()).await?);
+        return search::open(&desk, number.trim()).await;
     }
     let mut query = ListQuery::parse(texts, desk.request.query_string())?;
     let outcome = Outcome::parse(texts, desk.request.query_string())?;
     if !query.search.is_empty() {
-        return Ok(search::show(&desk, query, outcome).await?);
+        return search::show(&desk, query, outcome).await;
     }
     let (table, counts) = futures::join!(load_table(&desk, &mut query), desk.shop.order_reader.counts());
     let table = table?;

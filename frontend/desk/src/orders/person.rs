@@ -72,13 +72,12 @@ impl PersonPage {
     }
 
     pub(super) async fn show(mut self, desk: &Desk, found: PersonOrders, status: StatusCode) -> HttpResponse {
-        let texts = desk.texts;
-        self.warnings.extend(found.is_cut.then(|| texts.desk_person().too_many().into()));
-        self.warnings.extend(found.stale.then(|| texts.desk_person().stale().into()));
+        self.warnings.extend(found.is_cut.then(|| desk.texts.desk_person().too_many().into()));
+        self.warnings.extend(found.stale.then(|| desk.texts.desk_person().stale().into()));
         if self.question.is_none() {
             match account::find(&desk.shop, &self.query).await {
                 Ok(member) => self.has_account = member.is_some(),
-                Err(_) => self.warnings.push(texts.desk_person().account_unknown().into()),
+                Err(_) => self.warnings.push(desk.texts.desk_person().account_unknown().into()),
             }
         }
         let rows = OrderRow::all(desk, &found.orders.into_values().rev().collect::<Vec<_>>()).await;

@@ -181,7 +181,6 @@ struct Titles {
 
 /// Returns the two lines of text about the books. An order that is still in the shop shows what belongs into its parcel.
 async fn titles(desk: &Desk, order: &Order) -> Titles {
-    let texts = desk.texts;
     let is_being_packed = !order.fulfilment().next().is_empty() && !awaits_cancellation(order);
     let copies =
         |line: &SoldLine| if is_being_packed { order.wanted_units(line.item) } else { order.open_units(line.item) };
@@ -189,9 +188,9 @@ async fn titles(desk: &Desk, order: &Order) -> Titles {
     let mut names = Vec::new();
     for line in lines.iter().copied().take(NAMED_LINES) {
         let title = match order.sold_book(line.item) {
-            Some(_) => texts.sold_title(order, line.item),
-            None if order.buys_gift_card() => texts.sold_title(order, line.item),
-            None => title_of(&desk.shop, texts, line.item).await,
+            Some(_) => desk.texts.sold_title(order, line.item),
+            None if order.buys_gift_card() => desk.texts.sold_title(order, line.item),
+            None => title_of(&desk.shop, desk.texts, line.item).await,
         };
         names.push(if copies(line) == 1 { title } else { format!("{} × {title}", copies(line)) });
     }

@@ -5,13 +5,12 @@ use super::href;
 use super::list::query::{ListQuery, address, encode_pairs};
 use super::list::table::{OrderTable, read_page};
 use crate::access::Desk;
-use crate::page::{DeskFrame, Section, ok_page};
-use actix_web::HttpResponse;
+use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use actix_web::http::StatusCode;
 use askama::Template;
 use domain::code::Code;
 use domain::order::Order;
-use domain::{ItemId, OrderNumber, Problem};
+use domain::{ItemId, OrderNumber};
 use session::Seen;
 use shop::books::browse::Book;
 use shop::order_reader::listing::OrderPage;
@@ -57,7 +56,7 @@ struct BookRow {
 }
 
 /// Answers the search box.
-pub(super) async fn show(desk: &Desk, mut query: ListQuery, outcome: Option<Outcome>) -> Result<HttpResponse, Problem> {
+pub(super) async fn show(desk: &Desk, mut query: ListQuery, outcome: Option<Outcome>) -> PageResult {
     let text = query.search.clone();
     let numbered = match parse_number(&text) {
         Some(number) => desk.shop.order_reader.by_number(number).await.ok(),
@@ -81,7 +80,7 @@ pub(super) async fn show(desk: &Desk, mut query: ListQuery, outcome: Option<Outc
 }
 
 /// Answers `?number=`: opens the order with this number, or else the only order that the text finds.
-pub(super) async fn open(desk: &Desk, text: &str) -> Result<HttpResponse, Problem> {
+pub(super) async fn open(desk: &Desk, text: &str) -> PageResult {
     if let Some(number) = parse_number(text) {
         return Ok(see_other(&format!("/desk/orders/{number}")));
     }

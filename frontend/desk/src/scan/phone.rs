@@ -122,7 +122,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
 /// Places the order, and redirects to an empty list.
 pub(crate) async fn place(SellerForm(desk, fields): SellerForm<Pairs>) -> PageResult {
     let (customer, form): (CustomerForm, PhoneForm) = CustomerForm::split(fields)?;
-    let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let settings = desk.loaded_settings().await?;
     let mut order = PhoneOrder::new(&desk, settings, customer, form)?;
     let (status, errors) = match order.list.basket().filter(|_| order.form.update.is_empty()) {
         None => (StatusCode::OK, Vec::new()),

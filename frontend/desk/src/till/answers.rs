@@ -77,12 +77,12 @@ pub(crate) async fn submit(SellerForm(desk, form): SellerForm<AnswerForm>) -> Pa
             (0, kept) => Notice::refusal(words.kept(kept as u64)),
             _ => Notice::refusal(words.interrupted()),
         };
-        return Ok(till_page(&desk, StatusCode::OK, notice.into()).await?);
+        return till_page(&desk, StatusCode::OK, notice.into()).await;
     }
     let answers: Vec<_> = form.answer.split(',').map(parse_answer).collect::<Option<_>>().ok_or_else(invalid)?;
     let outcomes = till.answer(&answers, desk.who()).await?;
     let status = outcomes.iter().find_map(|outcome| outcome.as_ref().err()).map_or(StatusCode::OK, status_of);
-    Ok(till_page(&desk, status, report(texts, outcomes)).await?)
+    till_page(&desk, status, report(texts, outcomes)).await
 }
 
 fn report(texts: Texts, outcomes: Vec<Result<AnswerOutcome, Problem>>) -> Report {

@@ -108,7 +108,7 @@ pub(crate) async fn upload(SellerUpload(desk, mut form): SellerUpload) -> PageRe
 
 pub(crate) async fn submit(SellerForm(desk, mut values): SellerForm<Values>) -> PageResult {
     if let Some(batch_ms) = values.get("undo").and_then(|text| text.parse().ok()) {
-        return Ok(undo(&desk, batch_ms, &values).await?);
+        return undo(&desk, batch_ms, &values).await;
     }
     // A beginning that the page has only proposed is proposed anew, because it may have come from a wrong reading of the file.
     if values.get("what").is_none_or(|what| what != "import") && values.get(BEGIN) == values.get(PROPOSED) {
@@ -117,9 +117,9 @@ pub(crate) async fn submit(SellerForm(desk, mut values): SellerForm<Values>) -> 
     let packed = values.remove("file").unwrap_or_default();
     let Ok(Some(upload)) = block(move || TillUpload::from_field(packed)).await else {
         let notice = Notice::refusal(desk.texts.desk_till().upload_again());
-        return Ok(till_page(&desk, StatusCode::UNPROCESSABLE_ENTITY, notice.into()).await?);
+        return till_page(&desk, StatusCode::UNPROCESSABLE_ENTITY, notice.into()).await;
     };
-    Ok(Import { desk: &desk, upload, values }.respond().await?)
+    Import { desk: &desk, upload, values }.respond().await
 }
 
 fn number(values: &Values, name: &str) -> usize {
@@ -160,7 +160,7 @@ impl Import<'_> {
         self.hidden(columns).into_iter().chain(self.values.get(BEGIN).map(|begin| (BEGIN, begin.clone()))).collect()
     }
 
-    async fn respond(&self) -> Result<HttpResponse, Problem> {
+    async fn respond(&self) -> PageResult {
         let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let columns = choices::read_columns(&self.values);
         if self.value("what") == "columns" {
@@ -208,7 +208,7 @@ impl Import<'_> {
         private_page(if is_incomplete { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }, &page)
     }
 
-    async fn preview(&self, mut file: TillFile, has_wrong_begin: bool) -> Result<HttpResponse, Problem> {
+    async fn preview(&self, mut file: TillFile, has_wrong_begin: bool) -> PageResult {
         let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let (words, settings, now_ms) = (texts.desk_till(), shop.settings.current(), clock::now_ms());
         let newest_imported_ms = shop.till.state().await?.last_import.and_then(|last| last.newest_line_ms);
@@ -235,7 +235,7 @@ impl Import<'_> {
         Ok(private_page(status, &step_page(self.desk, words.preview(), hidden, step)))
     }
 
-    async fn import(&self, file: &TillFile) -> Result<HttpResponse, Problem> {
+    async fn import(&self, file: &TillFile) -> PageResult {
         let (shop, texts) = (&self.desk.shop, self.desk.texts);
         let words = texts.desk_till();
         let start = number(&self.values, "start");
@@ -260,7 +260,7 @@ impl Import<'_> {
     }
 }
 
-async fn undo(desk: &Desk, batch_ms: u64, values: &Values) -> Result<HttpResponse, Problem> {
+async fn undo(desk: &Desk, batch_ms: u64, values: &Values) -> PageResult {
     let words = desk.texts.desk_till();
     let [mut done, mut kept, mut all] = ["start", "kept", "all"].map(|name| number(values, name));
     let result = Box::pin(desk.shop.till.undo_import(batch_ms, done, desk.who())).await;

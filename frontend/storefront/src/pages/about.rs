@@ -3,9 +3,9 @@
 use super::form::Visit;
 use super::own_page::{PageQuery, Shelf};
 use super::picks::PickedTitles;
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use own_pages::{Page, PageId};
 use settings::Setting;
@@ -14,7 +14,7 @@ use settings::legal_text::{Paragraph, paragraphs};
 use shop::Shop;
 use shop::system::health::{MachineText, Replica, TierReplicas};
 use text::Texts;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::static_files::ABOUT_STYLE_HREF;
 use web::visitor;
@@ -55,7 +55,7 @@ impl AboutPage<'_> {
     }
 }
 
-pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let (texts, settings) = (visitor::texts(&request), shop.settings.current());
     let is_public = match settings.public_status() {
         PublicStatus::WithSamples => {

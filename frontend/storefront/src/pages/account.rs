@@ -15,7 +15,7 @@ use serve::input::{Form, parse_pairs};
 use session::{Member, Session};
 use shop::Shop;
 use shop::people::accounts::AccountError;
-use web::failure::PageRefusal;
+use web::failure::{PageRefusal, PageResult};
 use web::form_error::Error;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
@@ -57,7 +57,7 @@ pub(super) struct Out {
     token: Option<String>,
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let query: AccountQuery = parse_pairs(request.query_string().as_bytes())?;
     let texts = visitor::texts(&request);
     let notice = match query {
@@ -81,7 +81,7 @@ async fn shown(
     status: StatusCode,
     errors: Vec<Error>,
     notice: Option<&'static str>,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let member = |session: Session| session.member().copied().map(|member| (session, member));
     let Some((session, member)) = session.and_then(member) else {
         return Ok(see_other("/sign-in?next=%2Faccount"));
@@ -111,11 +111,7 @@ async fn shown(
 }
 
 /// Signs a member out. A guest keeps the session.
-pub(super) async fn sign_out(
-    shop: Data<Shop>,
-    Form(out): Form<Out>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn sign_out(shop: Data<Shop>, Form(out): Form<Out>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, out.token.as_deref(), "/account")?;
     let to = see_other("/sign-in?out=1");
     let Some(member) = session.member() else { return Ok(to) };
@@ -123,11 +119,7 @@ pub(super) async fn sign_out(
     Ok(visitor::with_session(&shop, &request, &session.signed_out(session::new_id()), to))
 }
 
-pub(super) async fn set_password(
-    shop: Data<Shop>,
-    Form(form): Form<Passwords>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn set_password(shop: Data<Shop>, Form(form): Form<Passwords>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, form.token.as_deref(), "/account")?;
     let Some(member) = session.member().copied() else {
         return Ok(see_other("/sign-in?next=%2Faccount"));

@@ -14,7 +14,7 @@ use shop::admin::privacy::{Deletion, delete_account, export_account};
 use shop::people::accounts::AccountError;
 use text::Link;
 use web::dialog::{Choices, Dialog, Input};
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::field::Choice;
 use web::form_error::Error;
 use web::page::{no_store, see_other, status_of};
@@ -33,7 +33,7 @@ fn to_sign_in() -> HttpResponse {
     see_other("/sign-in?next=%2Faccount")
 }
 
-pub(super) async fn export(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn export(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let session = visitor::session_or_new(&request, &shop.people.signer);
     let Some(member) = session.member() else { return Ok(to_sign_in()) };
     let data = match export_account(&shop, member).await {
@@ -73,11 +73,7 @@ pub(super) async fn show_delete(shop: Data<Shop>, request: HttpRequest) -> HttpR
     session.map_or_else(to_sign_in, |session| delete_form(&shop, &request, &session).show())
 }
 
-pub(super) async fn delete(
-    shop: Data<Shop>,
-    Form(fields): Form<AccountDataForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn delete(shop: Data<Shop>, Form(fields): Form<AccountDataForm>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, fields.token.as_deref(), "/account")?;
     let Some(member) = session.member() else { return Ok(to_sign_in()) };
     let (texts, form) = (visitor::texts(&request), delete_form(&shop, &request, &session));

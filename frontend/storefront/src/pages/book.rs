@@ -35,7 +35,7 @@ use shop::mails::BookRequest;
 use std::sync::Arc;
 use text::{Fact, StockWords, Texts};
 use uuid::Uuid;
-use web::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
+use web::failure::{PageRefusal, PageResult, Retry, RetrySafety, of_purchase};
 use web::page::{Frame, cover_href, no_store, page, parse_book_id, see_other};
 use web::static_files::BOOK_SCRIPT_HREF;
 use web::visitor;
@@ -132,11 +132,7 @@ struct Attempt {
 }
 
 /// Shows a book. Starts a session, because the purchase form belongs to one.
-pub(super) async fn book(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
     let id = parse_book_id(&id)?;
     let visit = Visit::begin(&shop, &request);
     let found = shop.books.browse.offered_book(id, &visit.session.seen).await?;
@@ -146,13 +142,13 @@ pub(super) async fn book(
 }
 
 /// Redirects a reload of an address that only accepts forms to the book.
-pub(super) async fn back(id: Path<String>) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn back(id: Path<String>) -> PageResult {
     Ok(see_other(&format!("/books/{}", parse_book_id(&id)?)))
 }
 
 /// Redirects to the checkout with this book. It changes nothing, and so needs no token. The form is posted because its other
 /// button does, and its token must not get into an address.
-pub(super) async fn buy_now(id: Path<String>, Form(form): Form<PurchaseForm>) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn buy_now(id: Path<String>, Form(form): Form<PurchaseForm>) -> PageResult {
     let item = parse_book_id(&id)?;
     let line =
         line(item, &form).map_err(|problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}")))?;
@@ -165,7 +161,7 @@ pub(super) async fn buy(
     id: Path<String>,
     form: Form<PurchaseForm>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let item = parse_book_id(&id)?;
     let Form(order) = form;
     let mut session = verify_form_session(&shop, &request, order.token.as_deref(), &format!("/books/{item}"))?;
@@ -225,7 +221,7 @@ async fn refused(
     key: &IdempotencyKey,
     session: &Session,
     error: PurchaseError,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let (texts, item) = (visitor::texts(request), line.item);
     let problem = of_purchase(&error);
     let refused = match &error {
@@ -275,7 +271,7 @@ async fn show_again(
     item: ItemId,
     session: &Session,
     attempt: Attempt,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let found = shop.books.browse.offered_book(item, &session.seen).await?;
     let extras = extras(shop, &found, session, request).await;
     Ok(render(shop, request, status, &found, session, extras, attempt))

@@ -1,9 +1,9 @@
 //! `/find/ask`: "Ask us to find it". A search without a result has the same form, and a sold-out book links to it.
 
 use super::form::{Visit, verify_form_session};
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::ItemState;
 use domain::account::Email;
@@ -15,7 +15,7 @@ use shop::Shop;
 use shop::mails::{BookRequest, BookRequestError};
 use text::{Link, Texts};
 use web::dialog::Dialog;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::form_error::Error;
 use web::page::{Frame, private_page};
 use web::visitor;
@@ -107,7 +107,7 @@ impl RequestPage {
     }
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let query: RequestQuery = parse_pairs(request.query_string().as_bytes())?;
     let visit = Visit::begin(&shop, &request);
     let form = RequestForm::new(&shop, &visit.session, &query.book);
@@ -116,11 +116,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 }
 
 /// Mails the request, and repeats it on the next page: the customer gets no mail that would show a slip.
-pub(super) async fn send(
-    shop: Data<Shop>,
-    Form(form): Form<RequestForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn send(shop: Data<Shop>, Form(form): Form<RequestForm>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, Some(&form.token), PATH)?;
     let mut page = RequestPage::new(&shop, &request, &session, form);
     let (texts, from) = (page.frame.texts, visitor::address(&request));

@@ -28,7 +28,7 @@ use shop::buying::cart::{CartError, CartSnapshot};
 use shop::orders::totals::TotalsRow;
 use shop::{ObjectsError, Shop};
 use text::{Texts, countries};
-use web::failure::{PageRefusal, Retry, RetrySafety};
+use web::failure::{PageRefusal, PageResult, Retry, RetrySafety};
 use web::page::{Frame, parse_book_id, private_page, see_other, title_of};
 use web::visitor;
 
@@ -127,7 +127,7 @@ pub(super) struct Change {
     _price: Option<String>,
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let done: Done = parse_pairs(request.query_string().as_bytes())?;
     let mut session = visitor::owner_or_new(&request, &shop).await;
     let cart = load_cart(&shop, &session, "/cart").await?;
@@ -168,11 +168,7 @@ pub(super) async fn back() -> HttpResponse {
     see_other("/cart")
 }
 
-pub(super) async fn add(
-    shop: Data<Shop>,
-    Form(form): Form<Change>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn add(shop: Data<Shop>, Form(form): Form<Change>, request: HttpRequest) -> PageResult {
     let session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
     let missing =
         || Problem::missing("item", "The form does not specify a book. Reopen the book's page and try again.");
@@ -206,7 +202,7 @@ pub(super) async fn change(
     shop: Data<Shop>,
     Form(fields): Form<Vec<(String, String)>>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let form = CartForm::read(fields)?;
     let changes = form.changes();
     if changes.as_ref().is_ok_and(Vec::is_empty) {
@@ -250,7 +246,7 @@ pub(super) async fn set(
     item: Path<String>,
     Form(form): Form<Change>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let mut session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
     let item = parse_book_id(&item)?;
     let Ok(quantity) = form.quantity.as_deref().unwrap_or_default().parse::<Quantity>() else {
@@ -271,7 +267,7 @@ pub(super) async fn remove(
     item: Path<String>,
     Form(form): Form<Change>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
     let item = parse_book_id(&item)?;
     let cart = shop.buying.carts.set(&session.buyer(), item, None, &session.seen).await;
@@ -298,7 +294,7 @@ async fn changed(
     cart: Result<Cart, CartError>,
     to: &str,
     retry: Retry,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let cart = match cart {
         Ok(cart) => cart,
         Err(error) => return not_changed(shop, request, &mut session, item, error, retry).await,
@@ -320,7 +316,7 @@ async fn not_changed(
     item: ItemId,
     error: CartError,
     retry: Retry,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let cart_texts = visitor::texts(request).cart();
     let (status, text) = match &error {
         CartError::NotInIt(_) => (StatusCode::NOT_FOUND, cart_texts.not_in_cart()),
@@ -345,7 +341,7 @@ async fn refused(
     item: ItemId,
     status: StatusCode,
     text: &'static str,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let cart = load_cart(shop, session, "/cart").await?;
     let notice =
         Notice { title: title_of(shop, visitor::texts(request), item).await, text, alert: true, ..Notice::default() };

@@ -31,7 +31,7 @@ use shop::Shop;
 use shop::buying::cart::CartError;
 use shop::orders::progress::online::invites_payment;
 use tokio::time::timeout;
-use web::failure::{PageRefusal, Retry, RetrySafety};
+use web::failure::{PageRefusal, PageResult, Retry, RetrySafety};
 use web::page::{no_store, see_other};
 use web::visitor;
 
@@ -52,7 +52,7 @@ struct CheckoutVisit<'a> {
     orders: Vec<Order>,
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let source = Source::from_request(&shop, &request)?;
     let session = visitor::owner_or_new(&request, &shop).await;
     if let Source::Gift(gift) = &source
@@ -111,7 +111,7 @@ pub(super) async fn submit(
     shop: Data<Shop>,
     Form(fields): Form<Vec<(String, String)>>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let form = CheckoutForm::from_fields(fields)?;
     let source = Source::from_request(&shop, &request)?;
     let token = Some(form.token.as_str());
@@ -136,7 +136,7 @@ pub(super) async fn submit(
 
 impl CheckoutVisit<'_> {
     /// Changes a line, and shows the checkout again with everything that was typed. No quantity removes the line.
-    async fn change_line(mut self, item: ItemId, quantity: Option<Quantity>) -> Result<HttpResponse, PageRefusal> {
+    async fn change_line(mut self, item: ItemId, quantity: Option<Quantity>) -> PageResult {
         match (&mut self.source, quantity) {
             (Source::Cart, _) => self.change_cart(item, quantity).await?,
             (Source::Book(line), Some(quantity)) => *line = Line { quantity, ..*line },

@@ -9,7 +9,7 @@ use journal::Hash;
 use session::Seen;
 use shop::Shop;
 use std::num::NonZeroU16;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::static_files::{CACHE_FOREVER, CACHE_ONE_MINUTE};
 
 const SVG: &str = "image/svg+xml";
@@ -35,11 +35,7 @@ impl File {
     }
 }
 
-pub(super) async fn cover(
-    shop: Data<Shop>,
-    file: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn cover(shop: Data<Shop>, file: Path<String>, request: HttpRequest) -> PageResult {
     let none = || Problem::definite(404, ProblemKind::NoSuchCover, "There is no such cover.");
     match File::read(&file).ok_or_else(none)? {
         File::Drawn(id) => {

@@ -4,16 +4,16 @@ use super::book_request::RequestForm;
 use super::form::Visit;
 use super::listing::{Chosen, Listing, ListingPage};
 use super::{author_href, series_href};
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::work::{author_key, name_words, title_key, without_generation, without_volume};
 use domain::{ItemState, Problem};
 use shop::Shop;
 use shop::mails::BookRequest;
 use text::{Link, Texts};
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::visitor;
 
@@ -39,7 +39,7 @@ struct FindPage {
     request_form: Option<RequestForm>,
 }
 
-pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let chosen = Chosen::read(ListingPage::Find, request.query_string())?;
     if chosen.q.len() > MAX_LENGTH {
         return Err(Problem::invalid("q", "That search is too long. Try fewer words.").into());

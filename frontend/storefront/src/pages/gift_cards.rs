@@ -25,7 +25,7 @@ use shop::buying::checkout::{CardPurchase, PurchaseError};
 use shop::gift_cards::{CardError, FoundCard};
 use text::{Link, Texts};
 use web::dialog::Dialog;
-use web::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
+use web::failure::{PageRefusal, PageResult, Retry, RetrySafety, of_purchase};
 use web::form_error::Error;
 use web::gift_card::PrintedCard;
 use web::page::{Frame, private_page, see_other};
@@ -74,11 +74,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
     visit.answered(&shop, &request, private_page(StatusCode::OK, &page))
 }
 
-pub(super) async fn buy(
-    shop: Data<Shop>,
-    Form(form): Form<CardForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn buy(shop: Data<Shop>, Form(form): Form<CardForm>, request: HttpRequest) -> PageResult {
     let mut session = verify_form_session(&shop, &request, Some(&form.token), PATH)?;
     if !shop.people.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(&shop, &request, session, PATH));
@@ -131,11 +127,7 @@ pub(super) async fn back() -> HttpResponse {
 }
 
 /// Shows the balance of a card. This is a POST, so that the code is in no address.
-pub(super) async fn check(
-    shop: Data<Shop>,
-    Form(form): Form<BalanceForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn check(shop: Data<Shop>, Form(form): Form<BalanceForm>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, Some(&form.token), PATH)?;
     let texts = visitor::texts(&request);
     let found = shop.gift_cards.find(&form.gift_card, visitor::address(&request)).await;
@@ -180,11 +172,7 @@ pub(super) fn explain(texts: Texts, error: CardError) -> String {
 }
 
 /// Shows a card to the browser that placed its order. The order's link is not enough, because the payment provider has it too.
-pub(super) async fn print(
-    shop: Data<Shop>,
-    path: Path<(String, String)>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn print(shop: Data<Shop>, path: Path<(String, String)>, request: HttpRequest) -> PageResult {
     let (id, key) = path.into_inner();
     let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
     let card = ready_card(&order, &key)?;
@@ -202,7 +190,7 @@ pub(super) async fn print_from_mail(
     shop: Data<Shop>,
     path: Path<(String, String, String)>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let (number, key, proof) = path.into_inner();
     let number = OrderNumber(number.parse().map_err(|_| no_card())?);
     let order = shop.order_reader.by_number(number).await.map_err(Problem::from);

@@ -22,7 +22,7 @@ use shop::Shop;
 use shop::buying::gifts::{Gift, GiftError, Giver, Marked};
 use text::{StockWords, Texts};
 use uuid::Uuid;
-use web::failure::{PageRefusal, wrong};
+use web::failure::{PageRefusal, PageResult, wrong};
 use web::page::{see_other, status_of};
 use web::visitor;
 
@@ -150,13 +150,7 @@ impl GiftRefusal {
     }
 
     /// Shows the list with the reason, or an error page that links to it.
-    pub(super) async fn show(
-        self,
-        shop: &Shop,
-        request: &HttpRequest,
-        list: Uuid,
-        session: &Session,
-    ) -> Result<HttpResponse, PageRefusal> {
+    pub(super) async fn show(self, shop: &Shop, request: &HttpRequest, list: Uuid, session: &Session) -> PageResult {
         match self {
             Self::WithMessage(status, message) => {
                 shown(shop, request, Link::Read(list), session, status, Some(message)).await
@@ -207,7 +201,7 @@ pub(super) async fn give(
     address: &str,
     (action, form): (FormAction, &ListEditForm),
     request: &HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let mut session = admitted_to_list(shop, request, form.token.as_deref(), address)?;
     if !shop.people.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(shop, request, session, &format!("/lists/{address}")));

@@ -15,7 +15,7 @@ use domain::work::author_key;
 use domain::{Problem, ProblemKind};
 use shop::Shop;
 use shop::books::browse::{Results, Title};
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::visitor;
 
@@ -62,11 +62,7 @@ fn absolute(request: &HttpRequest, path: &str) -> String {
     visitor::origin(request).unwrap_or_default() + path
 }
 
-pub(super) async fn author(
-    shop: Data<Shop>,
-    typed: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn author(shop: Data<Shop>, typed: Path<String>, request: HttpRequest) -> PageResult {
     let group = GroupBooks::load(&shop, &request, ListingPage::Author(typed.clone())).await?;
     let mut names = group.titles.iter().flat_map(|title| title.book.state().people()).map(|person| person.name);
     let name = names.find(|name| author_key(name) == author_key(&typed));
@@ -77,11 +73,7 @@ pub(super) async fn author(
     Ok(group.show(&shop, &request, &GroupPage { frame, name: name.into(), canonical, listing }))
 }
 
-pub(super) async fn series(
-    shop: Data<Shop>,
-    typed: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn series(shop: Data<Shop>, typed: Path<String>, request: HttpRequest) -> PageResult {
     let group = GroupBooks::load(&shop, &request, ListingPage::Series(typed.clone())).await?;
     let name = group.titles.first().map_or(&*typed, |title| &title.book.state().series.value);
     let frame = group.frame(&shop, &request, name);
@@ -91,7 +83,7 @@ pub(super) async fn series(
     Ok(group.show(&shop, &request, &GroupPage { frame, name: name.clone(), canonical, listing }))
 }
 
-pub(super) async fn sale(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn sale(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let group = GroupBooks::load(&shop, &request, ListingPage::Sale).await?;
     let name = visitor::texts(&request).discounts().sale();
     let frame = group.frame(&shop, &request, name);

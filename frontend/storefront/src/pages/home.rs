@@ -4,9 +4,9 @@ use super::card::Card;
 use super::form::Visit;
 use super::picks::{PickedTitles, Picks, has_notes};
 use super::topics::Tile;
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
 use own_pages::{Page, Pick};
@@ -14,7 +14,7 @@ use settings::Setting;
 use shop::Shop;
 use shop::books::topics::{children, has_topics, largest};
 use text::Texts;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::static_files::WINDOW_STYLE_HREF;
 use web::visitor;
@@ -51,7 +51,7 @@ impl Home<'_> {
     }
 }
 
-pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let (settings, site, seen) = (shop.settings.current(), shop.pages.current(), &visit.session.seen);
     let pages: Vec<&Page> = site.public().filter(|page| page.is_on_home_page()).collect();

@@ -7,7 +7,7 @@ use domain::{NotValid, Problem};
 use serde::Deserialize;
 use serve::input::Form;
 use text::Language;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::see_other;
 use web::visitor;
 
@@ -22,7 +22,7 @@ pub(super) struct Chosen {
 
 /// Stores the choice. It belongs to no session and reveals nothing, so the form has no token. Requests from other sites are
 /// rejected all the same.
-pub(super) async fn choose(Form(chosen): Form<Chosen>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn choose(Form(chosen): Form<Chosen>, request: HttpRequest) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
     let unknown = |error: NotValid| Problem::invalid("language", format!("language: {error}."));
     let language: Language = chosen.language.parse().map_err(unknown)?;

@@ -4,9 +4,9 @@
 use super::delivery_costs::{self, CostRow};
 use super::old_address;
 use super::price_note::tax_sentence;
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{Problem, ProblemKind};
 use settings::Setting;
@@ -14,7 +14,7 @@ use settings::appearance::Rendition;
 use settings::legal_text::{Paragraph, paragraphs};
 use shop::Shop;
 use web::brand::logo_href;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::visitor;
 
@@ -36,11 +36,7 @@ struct GuaranteePage {
     picture: String,
 }
 
-pub(super) async fn show(
-    shop: Data<Shop>,
-    name: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(shop: Data<Shop>, name: Path<String>, request: HttpRequest) -> PageResult {
     let settings = shop.settings.current();
     let none = || Problem::definite(404, ProblemKind::NoSuchPage, "The shop has no such page.");
     let texts = visitor::texts(&request);

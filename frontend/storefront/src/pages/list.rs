@@ -27,7 +27,7 @@ use shop::{ObjectsError, Shop};
 use std::collections::HashMap;
 use text::Texts;
 use uuid::Uuid;
-use web::failure::{PageRefusal, wrong};
+use web::failure::{PageRefusal, PageResult, wrong};
 use web::page::{Frame, no_store, page, private_page, see_other, status_of};
 use web::static_files::{IMPORTED_HREFS, LIST_SCRIPT_HREF};
 use web::visitor;
@@ -132,11 +132,7 @@ impl From<&'static str> for Notice {
 }
 
 /// Shows the list. Starts a session, because the forms belong to one.
-pub(super) async fn list(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn list(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
     let link = linked(&shop, &id)?;
     let visit = Visit::begin(&shop, &request);
     let answer = shown(&shop, &request, link, &visit.session, StatusCode::OK, None).await?;
@@ -162,7 +158,7 @@ pub(super) async fn edit(
     id: Path<String>,
     form: Form<ListEditForm>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let Form(sent) = form;
     let link = linked(&shop, &id)?;
     let list = match (link, sent.r#do.as_deref().and_then(FormAction::named)) {
@@ -296,7 +292,7 @@ pub(super) async fn shown(
     session: &Session,
     status: StatusCode,
     notice: Option<Notice>,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let texts = visitor::texts(request);
     let state = shop.buying.lists.state(link.list()).await.map_err(in_words)?;
     let sheet = Sheet::from_map(&state);

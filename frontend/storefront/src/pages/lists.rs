@@ -6,9 +6,9 @@
 use super::form::{Visit, admitted_to_list};
 use super::list::{about, add, in_words, linked, owner};
 use crate::own_lists;
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemId, Problem, ProblemKind};
 use futures::{StreamExt as _, stream};
@@ -20,7 +20,7 @@ use session::{MAX_LISTS, Session};
 use shop::Shop;
 use text::Texts;
 use uuid::Uuid;
-use web::failure::{PageRefusal, wrong};
+use web::failure::{PageRefusal, PageResult, wrong};
 use web::page::{Frame, no_store, page, private_page, see_other, status_of};
 use web::static_files::{IMPORTED_HREFS, LISTS_SCRIPT_HREF};
 use web::visitor;
@@ -96,11 +96,7 @@ pub(super) struct ListsForm {
 
 /// Shows the lists. Starts a session, because the forms belong to one. The service worker stores the page, and gets it without
 /// the visitor's lists and without a cookie. The cookie could replace that of a session that has just begun on another page.
-pub(super) async fn lists(
-    shop: Data<Shop>,
-    query: Query<ListsQuery>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn lists(shop: Data<Shop>, query: Query<ListsQuery>, request: HttpRequest) -> PageResult {
     let visit = Visit::begin(&shop, &request);
     let book = query.into_inner().book;
     if is_for_offline_use(&request) {
@@ -119,11 +115,7 @@ fn is_for_offline_use(request: &HttpRequest) -> bool {
 }
 
 /// Creates or opens a list, puts the chosen book on it, and redirects to it. Or forgets a list.
-pub(super) async fn begin(
-    shop: Data<Shop>,
-    form: Form<ListsForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn begin(shop: Data<Shop>, form: Form<ListsForm>, request: HttpRequest) -> PageResult {
     let Form(sent) = form;
     let session = admitted_to_list(&shop, &request, sent.token.as_deref(), "")?;
     let done = match sent.r#do.as_deref() {
@@ -161,7 +153,7 @@ async fn make(shop: &Shop, request: &HttpRequest, session: &Session, form: &List
 }
 
 /// Removes a list from the visitor's lists. The list itself stays.
-async fn forget(shop: &Shop, request: &HttpRequest, form: &ListsForm) -> Result<HttpResponse, PageRefusal> {
+async fn forget(shop: &Shop, request: &HttpRequest, form: &ListsForm) -> PageResult {
     let list = form.list.as_deref().and_then(|list| list.parse().ok());
     let change = own_lists::Change { add: Vec::new(), remove: list.into_iter().collect() };
     let changed = own_lists::change(shop, request, &change).await;
@@ -200,7 +192,7 @@ async fn shown(
     book: Option<&str>,
     session: &Session,
     refused: Option<(&'static str, Typed)>,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let (notice, typed) = refused.map_or_else(Default::default, |(message, typed)| (Some(message), typed));
     let page_ = ListsPage::without_lists(shop, request, book, session).await?;
     let (notice, entries) = match own_lists::show(shop, request).await {

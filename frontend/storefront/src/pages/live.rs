@@ -5,14 +5,14 @@
 
 use super::book::{FORM, stock_of};
 use super::price_tag::{PriceTag, sale_note};
+use actix_web::HttpRequest;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemState, Problem};
 use shop::Shop;
 use text::{StockWords, Texts};
 use web::events::{LiveUpdate, event, going_on, no_place};
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::parse_book_id;
 use web::visitor;
 
@@ -54,11 +54,7 @@ impl Offer {
     }
 }
 
-pub(super) async fn events(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn events(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
     let (id, seen) = (parse_book_id(&id)?, visitor::seen(&request, &shop.people.signer));
     let texts = visitor::texts(&request);
     // An unknown book is an error, not an empty stream.

@@ -20,7 +20,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use session::Seen;
 use shop::Shop;
 use shop::books::browse::Title;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::paths::is_for_customers;
 use web::visitor;
@@ -39,7 +39,7 @@ struct NotFoundPage<'a> {
 }
 
 /// Redirects an old address. It also answers every request for which the shop has no route.
-pub async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let is_read = [Method::GET, Method::HEAD].contains(request.method());
     let Some(address) = OldAddress::parse(request.path()).filter(|_| is_read) else {
         return Ok(HttpResponse::NotFound().finish());
@@ -158,7 +158,7 @@ pub(super) fn moved(href: &str) -> HttpResponse {
 }
 
 /// Returns the page 404, with the books that match the words of `name`.
-pub(super) async fn not_found(shop: &Shop, request: &HttpRequest, name: &str) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn not_found(shop: &Shop, request: &HttpRequest, name: &str) -> PageResult {
     Ok(render(shop, request, name, &search(shop, name).await.unwrap_or_default()))
 }
 

@@ -6,10 +6,10 @@ mod online;
 
 use super::checkout::{FOUND, test_mode_note};
 use super::withdrawal::Undo;
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{HeaderValue, REFERRER_POLICY, REFRESH};
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::customer::{Customer, Handover};
 use domain::event::EventKind;
@@ -30,7 +30,7 @@ use shop::orders::progress::{self, Milestone, cards};
 use shop::orders::totals::Totals;
 use text::formats::Moment;
 use text::{Fact, Link, Texts};
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::order_lines::OrderLine;
 use web::page::{Frame, cover_href, private_page};
 use web::static_files::ORDER_STYLE_HREF;
@@ -106,11 +106,7 @@ struct OrderPage {
     links: Vec<Link>,
 }
 
-pub(super) async fn order(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn order(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
     let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
     let (order, failure) = &shop.orders.follow_money(order).await;
     let now_ms = serve::clock::trusted_ms();

@@ -11,7 +11,7 @@ use shop::Shop;
 use shop::orders::without_link::{GuestDetails, LinkOutcome, WithdrawalOutcome};
 use text::Link;
 use web::dialog::Dialog;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::form_error::Error;
 use web::page::{no_store, see_other};
 use web::visitor;
@@ -43,11 +43,7 @@ impl LookupForm {
 }
 
 /// Mails the link of an order, or redirects to it in a shop without a mail server.
-pub(super) async fn find(
-    shop: Data<Shop>,
-    Form(form): Form<LookupForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn find(shop: Data<Shop>, Form(form): Form<LookupForm>, request: HttpRequest) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
     let texts = visitor::texts(&request);
     let details = match form.read(&request, false) {
@@ -64,11 +60,7 @@ pub(super) async fn find(
 }
 
 /// Records the withdrawal from a whole order.
-pub(super) async fn withdraw(
-    shop: Data<Shop>,
-    Form(form): Form<LookupForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn withdraw(shop: Data<Shop>, Form(form): Form<LookupForm>, request: HttpRequest) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
     let texts = visitor::texts(&request);
     let details = match form.read(&request, true) {
@@ -102,7 +94,7 @@ pub(super) async fn withdraw(
     }
 }
 
-async fn not_found(shop: &Data<Shop>, request: &HttpRequest, form: LookupForm) -> Result<HttpResponse, PageRefusal> {
+async fn not_found(shop: &Data<Shop>, request: &HttpRequest, form: LookupForm) -> PageResult {
     let texts = visitor::texts(request);
     let error =
         Error::in_field("number", format!("{} {}", texts.orders().not_found(), texts.orders().lookup_check_name()));

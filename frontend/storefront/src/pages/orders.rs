@@ -3,9 +3,9 @@
 
 use super::order_list::OrderList;
 use super::order_lookup::LookupForm;
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
 use serde::Deserialize;
@@ -14,7 +14,7 @@ use session::Session;
 use shop::Shop;
 use shop::order_reader::OrderLookupError;
 use web::cursor::OrderCursor;
-use web::failure::PageRefusal;
+use web::failure::{PageRefusal, PageResult};
 use web::form_error::Error;
 use web::page::{Frame, private_page};
 use web::visitor;
@@ -53,7 +53,7 @@ struct OrderHistoryQuery {
     cursor: Option<String>,
 }
 
-pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     render(&shop, &request, StatusCode::OK, LookupForm::default(), Vec::new()).await
 }
 
@@ -64,7 +64,7 @@ pub(super) async fn render(
     status: StatusCode,
     lookup: LookupForm,
     errors: Vec<Error>,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let query: OrderHistoryQuery = parse_pairs(request.query_string().as_bytes())?;
     let after = query.cursor.map(|text| text.parse::<OrderCursor>()).transpose();
     let after = after.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0);

@@ -3,9 +3,9 @@
 use super::form::Visit;
 use super::old_address::{moved, not_found};
 use super::picks::{PickedTitles, Picks};
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{Problem, ProblemKind};
 use own_pages::{Page, PageId, Pick};
@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serve::input::parse_pairs;
 use session::Seen;
 use shop::{ObjectsError, Shop};
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, no_store, page};
 use web::static_files::WINDOW_STYLE_HREF;
 use web::visitor;
@@ -82,11 +82,7 @@ impl PageQuery {
     }
 }
 
-pub(super) async fn show(
-    shop: Data<Shop>,
-    address: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(shop: Data<Shop>, address: Path<String>, request: HttpRequest) -> PageResult {
     let query = PageQuery::from_request(&request)?;
     if let Some(id) = address.parse::<PageId>().ok().filter(|id| shop.pages.is_preview_key(id, query.key())) {
         // Another frontend may have saved it a moment ago.
@@ -104,13 +100,7 @@ pub(super) async fn show(
     }
 }
 
-async fn render(
-    shop: &Shop,
-    request: &HttpRequest,
-    shown: &Page,
-    query: &PageQuery,
-    is_preview: bool,
-) -> Result<HttpResponse, PageRefusal> {
+async fn render(shop: &Shop, request: &HttpRequest, shown: &Page, query: &PageQuery, is_preview: bool) -> PageResult {
     let visit = Visit::begin(shop, request);
     let titles = query.titles(shop, shown, &visit.session.seen).await?;
     let frame = Frame::titled(request, shown.title(visitor::texts(request))).with_session(shop, &visit.session);

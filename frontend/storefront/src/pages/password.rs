@@ -14,7 +14,7 @@ use shop::Shop;
 use shop::people::accounts::AccountError;
 use text::Link;
 use web::dialog::{Dialog, Input};
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::form_error::Error;
 use web::visitor;
 
@@ -54,11 +54,7 @@ pub(super) async fn show_forgot(shop: Data<Shop>, request: HttpRequest) -> HttpR
     visit.answered(&shop, &request, forgot_form(&shop, &request, &visit.session, String::new()).show())
 }
 
-pub(super) async fn send_link(
-    shop: Data<Shop>,
-    Form(fields): Form<PasswordForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn send_link(shop: Data<Shop>, Form(fields): Form<PasswordForm>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, fields.token.as_deref(), "/password")?;
     let (texts, settings, form) = (
         visitor::texts(&request),
@@ -126,7 +122,7 @@ pub(super) async fn reset(
     code: Path<String>,
     Form(fields): Form<PasswordForm>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     let session = verify_form_session(&shop, &request, fields.token.as_deref(), "/password")?;
     let (texts, form) = (visitor::texts(&request), reset_form(&shop, &request, &session));
     let Ok(password) = Password::try_from(fields.password) else {

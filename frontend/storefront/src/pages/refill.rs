@@ -2,9 +2,9 @@
 //! the permission, because the visitor may come from a mail, without a session.
 
 use super::cart::{in_words, with_alert};
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
@@ -14,7 +14,7 @@ use serve::input::Form;
 use shop::Shop;
 use shop::buying::cart::CartError;
 use shop::orders::progress::online::is_abandoned;
-use web::failure::PageRefusal;
+use web::failure::{PageRefusal, PageResult};
 use web::page::{no_store, see_other};
 use web::visitor;
 
@@ -26,7 +26,7 @@ pub(super) struct RefillForm {
 }
 
 /// Redirects a reload to the order.
-pub(super) async fn back(shop: Data<Shop>, id: Path<String>) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn back(shop: Data<Shop>, id: Path<String>) -> PageResult {
     let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
     Ok(no_store(see_other(&format!("/orders/{}", order.id))))
 }
@@ -36,7 +36,7 @@ pub(super) async fn submit(
     id: Path<String>,
     Form(form): Form<RefillForm>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
     let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
     let page = format!("/orders/{}", order.id);

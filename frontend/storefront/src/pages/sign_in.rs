@@ -17,7 +17,7 @@ use shop::people::accounts::AccountError;
 use shop::people::customers::email;
 use shop::{ObjectsError, Shop};
 use text::Texts;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::form_error::Error;
 use web::page::{Frame, private_page, see_other, status_of};
 use web::static_files::STORE_SCRIPT_HREF;
@@ -63,16 +63,16 @@ pub(super) struct SignInForm {
 }
 
 /// Shows the page to sign in.
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     form_for(&shop, &request, false)
 }
 
 /// Shows the page to sign up.
-pub(super) async fn show_new(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show_new(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     form_for(&shop, &request, true)
 }
 
-fn form_for(shop: &Shop, request: &HttpRequest, new: bool) -> Result<HttpResponse, PageRefusal> {
+fn form_for(shop: &Shop, request: &HttpRequest, new: bool) -> PageResult {
     if !shop.buying.carts.are_enabled() {
         return Err(Problem::from(AccountError::Objects(ObjectsError::None)).into());
     }
@@ -84,11 +84,7 @@ fn form_for(shop: &Shop, request: &HttpRequest, new: bool) -> Result<HttpRespons
     Ok(visit.answered(shop, request, private_page(StatusCode::OK, &page)))
 }
 
-pub(super) async fn sign_in(
-    shop: Data<Shop>,
-    Form(form): Form<SignInForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn sign_in(shop: Data<Shop>, Form(form): Form<SignInForm>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, form.token.as_deref(), "/sign-in")?;
     let credentials = match credentials(visitor::texts(&request), form.email.parse().ok(), &form) {
         Ok(credentials) => credentials,
@@ -103,11 +99,7 @@ pub(super) async fn sign_in(
 }
 
 /// Creates an account and signs the member in.
-pub(super) async fn sign_up(
-    shop: Data<Shop>,
-    Form(form): Form<SignInForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn sign_up(shop: Data<Shop>, Form(form): Form<SignInForm>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, form.token.as_deref(), "/sign-up")?;
     let Credentials { email, password } = match credentials(visitor::texts(&request), email::parse(&form.email), &form)
     {
@@ -174,7 +166,7 @@ fn refused(
     new: bool,
     form: &SignInForm,
     error: AccountError,
-) -> Result<HttpResponse, PageRefusal> {
+) -> PageResult {
     if error == AccountError::Objects(ObjectsError::None) {
         return Err(Problem::from(error).into());
     }

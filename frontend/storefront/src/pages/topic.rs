@@ -3,9 +3,9 @@
 use super::TopicLink;
 use super::form::Visit;
 use super::listing::{Chosen, Listing, ListingPage, PAGE};
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::item::TopicCount;
 use domain::{Problem, ProblemKind};
@@ -14,7 +14,7 @@ use shop::Shop;
 use shop::books::topics::{children, usual_spelling};
 use text::Texts;
 use web::cursor::Cursor;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::visitor;
 
@@ -36,11 +36,7 @@ struct Subtopic {
     titles: String,
 }
 
-pub(super) async fn topic(
-    shop: Data<Shop>,
-    topic: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRequest) -> PageResult {
     let chosen = Chosen::read(ListingPage::Topic(topic.clone()), request.query_string())?;
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let frame = Frame::titled(&request, text::topic_label(texts, &topic)).with_session(&shop, &visit.session);

@@ -2,16 +2,16 @@
 
 use super::form::Visit;
 use super::topic_href;
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
 use domain::item::TopicCount;
 use shop::Shop;
 use shop::books::topics::{children, has_topics};
 use text::Texts;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::static_files::WINDOW_STYLE_HREF;
 use web::visitor;
@@ -43,7 +43,7 @@ struct TopicsPage {
     topics: Vec<Tile>,
 }
 
-pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let topics = shop.books.browse.topics().await.map_err(Problem::from)?;
     let frame = Frame::titled(&request, texts.layout().topics()).with_session(&shop, &visit.session);

@@ -4,9 +4,9 @@ use super::cart::is_toast_request;
 use super::form::{Visit, admitted_to_list};
 use super::list::{add, in_words};
 use crate::{own_lists, wish_list};
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use lists::ListError;
 use lists::edit::{Edit, Kind};
@@ -16,7 +16,7 @@ use session::MAX_LISTS;
 use shop::Shop;
 use text::Texts;
 use uuid::Uuid;
-use web::failure::PageRefusal;
+use web::failure::{PageRefusal, PageResult};
 use web::page::{Frame, no_store, parse_book_id, private_page, see_other, title_of};
 use web::visitor;
 
@@ -46,7 +46,7 @@ struct SaveQuery {
     book: String,
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let query: SaveQuery = parse_pairs(request.query_string().as_bytes())?;
     // The script comes here if saving has failed. The customer can then choose a list, which also works without the cart tier.
     if let Ok(book) = parse_book_id(&query.book) {
@@ -64,11 +64,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 }
 
 /// Adds a book to the wish list, unless it is there already.
-pub(super) async fn save(
-    shop: Data<Shop>,
-    Form(form): Form<SaveForm>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn save(shop: Data<Shop>, Form(form): Form<SaveForm>, request: HttpRequest) -> PageResult {
     let session = admitted_to_list(&shop, &request, form.token.as_deref(), "")?;
     let query: SaveQuery = parse_pairs(request.query_string().as_bytes())?;
     let book = parse_book_id(&query.book)?;

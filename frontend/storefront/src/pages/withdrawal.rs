@@ -21,7 +21,7 @@ use shop::orders::withdrawals::{
 use text::{Link, Texts};
 use web::copies_form::{CopiesField, keep_value, parse_remainders, value};
 use web::dialog::Dialog;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::form_error::Error;
 use web::order_lines::OrderLine;
 use web::page::{no_store, private_page, see_other, status_of};
@@ -41,37 +41,19 @@ pub(super) enum Undo {
     Withdraw,
 }
 
-pub(super) async fn show_cancel(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show_cancel(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
     Undo::Cancel.show(&shop, &request, &id).await
 }
 
-pub(super) async fn show_withdraw(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn show_withdraw(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
     Undo::Withdraw.show(&shop, &request, &id).await
 }
 
-pub(super) async fn cancel(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-    chosen: Chosen,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn cancel(shop: Data<Shop>, id: Path<String>, request: HttpRequest, chosen: Chosen) -> PageResult {
     Undo::Cancel.submit(&shop, &request, &id, chosen).await
 }
 
-pub(super) async fn withdraw(
-    shop: Data<Shop>,
-    id: Path<String>,
-    request: HttpRequest,
-    chosen: Chosen,
-) -> Result<HttpResponse, PageRefusal> {
+pub(super) async fn withdraw(shop: Data<Shop>, id: Path<String>, request: HttpRequest, chosen: Chosen) -> PageResult {
     Undo::Withdraw.submit(&shop, &request, &id, chosen).await
 }
 
@@ -106,7 +88,7 @@ impl Undo {
         }
     }
 
-    async fn show(self, shop: &Shop, request: &HttpRequest, id: &str) -> Result<HttpResponse, PageRefusal> {
+    async fn show(self, shop: &Shop, request: &HttpRequest, id: &str) -> PageResult {
         let order = shop.order_reader.by_link(id).await.map_err(Problem::from)?.order;
         let (order, _) = shop.orders.online_payments.follow_payment(order).await;
         let books = self.books(shop, request, &order);
@@ -118,13 +100,7 @@ impl Undo {
         Ok(self.dialog(shop, request, &order, &chosen).await?.show())
     }
 
-    async fn submit(
-        self,
-        shop: &Shop,
-        request: &HttpRequest,
-        id: &str,
-        Form(form): Chosen,
-    ) -> Result<HttpResponse, PageRefusal> {
+    async fn submit(self, shop: &Shop, request: &HttpRequest, id: &str, Form(form): Chosen) -> PageResult {
         serve::intent::reject_cross_site(request)?;
         let order = shop.order_reader.by_link(id).await.map_err(Problem::from)?.order;
         let texts = visitor::texts(request);

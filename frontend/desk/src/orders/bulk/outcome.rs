@@ -79,22 +79,20 @@ impl Outcome {
 
     /// Returns the sentence about the changed orders.
     pub(crate) fn summary(&self, frame: &Frame) -> String {
-        let texts = frame.texts;
         match self.change {
-            _ if self.done.is_empty() && self.omissions.is_empty() => texts.desk_bulk().none_selected().into(),
-            Change::Pack => texts.desk_bulk().packed(self.done.len() as u64),
-            Change::Cancel => texts.desk_bulk().cancelled(self.done.len() as u64),
+            _ if self.done.is_empty() && self.omissions.is_empty() => frame.texts.desk_bulk().none_selected().into(),
+            Change::Pack => frame.texts.desk_bulk().packed(self.done.len() as u64),
+            Change::Cancel => frame.texts.desk_bulk().cancelled(self.done.len() as u64),
         }
     }
 
     /// Returns the links to the sheets for the packed orders, which have left their list by now.
     pub(crate) fn sheets(&self, frame: &Frame, list: &ListQuery) -> Vec<Link> {
-        let texts = frame.texts;
         let selection = SelectionQuery { numbers: self.done.clone(), back: list.clone() };
         match self.change {
             Change::Pack if !self.done.is_empty() => vec![
-                Link::new(selection.href("/desk/orders/slips"), texts.desk_bulk().slips()),
-                Link::new(selection.href("/desk/orders/labels"), texts.desk_bulk().labels()),
+                Link::new(selection.href("/desk/orders/slips"), frame.texts.desk_bulk().slips()),
+                Link::new(selection.href("/desk/orders/labels"), frame.texts.desk_bulk().labels()),
             ],
             Change::Pack | Change::Cancel => Vec::new(),
         }

@@ -56,7 +56,6 @@ impl CorrectionForm<'_> {
     /// Fills in a new form.
     pub(super) async fn fill(&mut self) -> Result<(), PlanError> {
         let Self { desk, order, .. } = *self;
-        let texts = desk.texts;
         match self.kind {
             CorrectionKind::Removal => {
                 corrections::check_unpacked(order)?;
@@ -83,10 +82,9 @@ impl CorrectionForm<'_> {
                 .map(|(name, value)| (name.to_owned(), value.to_owned()));
                 self.values.extend(values);
                 self.values.extend(
-                    order
-                        .lines
-                        .iter()
-                        .filter_map(|line| Some((rate_name(line.item), texts.percent(taxes.tax(line.item)?.rate)))),
+                    order.lines.iter().filter_map(|line| {
+                        Some((rate_name(line.item), desk.texts.percent(taxes.tax(line.item)?.rate)))
+                    }),
                 );
             }
         }

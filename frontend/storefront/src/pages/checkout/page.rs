@@ -10,7 +10,6 @@ use super::{CheckoutVisit, Source};
 use crate::pages::discount::{self, CodeField, EnteredCode};
 use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
 use crate::pages::obstacles::{Obstacles, limit_ahead};
-use actix_web::HttpResponse;
 use askama::Template;
 use domain::customer::Handover;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -24,7 +23,7 @@ use shop::orders::progress::{prepaid_terms, waiting_terms};
 use text::{MarkedText, Texts};
 use uuid::Uuid;
 use web::customer_form::ContactHints;
-use web::failure::PageRefusal;
+use web::failure::PageResult;
 use web::field::{Control, Field};
 use web::form_error::Error;
 use web::form_fields::Fields;
@@ -169,7 +168,7 @@ impl CheckoutPage<'_> {
 
 impl CheckoutVisit<'_> {
     /// Shows the checkout with everything that was typed, or the cart if that is empty.
-    pub(super) async fn show(mut self, occasion: Occasion) -> Result<HttpResponse, PageRefusal> {
+    pub(super) async fn show(mut self, occasion: Occasion) -> PageResult {
         let cart = self.source.load(self.shop, &self.session).await?;
         if self.source.single_line().is_none() {
             self.session.saw_in_cart(cart.units());

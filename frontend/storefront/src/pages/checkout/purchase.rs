@@ -27,7 +27,7 @@ use shop::buying::checkout::{KeyedPurchase, PurchaseError, order_totals};
 use shop::buying::gifts::{GiftError, Giver};
 use shop::orders::progress::cards::refusal_note;
 use std::collections::BTreeSet;
-use web::failure::{PageRefusal, RetrySafety, of_purchase};
+use web::failure::{PageRefusal, PageResult, RetrySafety, of_purchase};
 use web::form_error::Error;
 use web::payment_choice::online_obstacle;
 use web::visitor;
@@ -82,7 +82,7 @@ impl From<CheckoutError> for Failure {
 
 impl CheckoutVisit<'_> {
     /// Buys, and redirects to the order, so that a reload buys nothing.
-    pub(super) async fn order(mut self, key: IdempotencyKey) -> Result<HttpResponse, PageRefusal> {
+    pub(super) async fn order(mut self, key: IdempotencyKey) -> PageResult {
         let settings = match self.shop.settings.loaded().await {
             Ok(settings) => settings,
             Err(error) => return Err(self.retry_page(in_words(error.into()))),
@@ -160,7 +160,7 @@ impl CheckoutVisit<'_> {
     }
 
     /// Shows the checkout again after its order has lost the race for a gift card or a code.
-    async fn start_again(self, order: &Order, reason: String) -> Result<HttpResponse, PageRefusal> {
+    async fn start_again(self, order: &Order, reason: String) -> PageResult {
         let refill = async || self.shop.buying.carts.refill(&self.session.buyer(), order, &self.session.seen).await;
         // The order's page says the same, and offers to fill the cart.
         let is_shown = order.fulfilment() == Fulfilment::Cancelled
@@ -301,7 +301,7 @@ impl CheckoutVisit<'_> {
         })
     }
 
-    async fn explain(mut self, failure: Failure) -> Result<HttpResponse, PageRefusal> {
+    async fn explain(mut self, failure: Failure) -> PageResult {
         match failure {
             Failure::NotAsSeen => self.show(Occasion::Review).await,
             Failure::Short(lines) => {
