@@ -30,6 +30,7 @@ const PATH: &str = "/desk/discounts";
 #[template(path = "pages/desk/discounts.html")]
 struct CodesPage {
     frame: DeskFrame,
+    notice: Option<Notice>,
     /// The code that was just saved, with its link.
     saved: Option<(String, String)>,
     /// The form that would bring back the code that was just deleted.
@@ -45,8 +46,7 @@ struct CodePage<'a> {
     title: &'static str,
     notice: Option<Notice>,
     errors: Vec<Error>,
-    /// The name of the code that is edited; empty for a new one.
-    former: &'a str,
+    form: &'a CodeForm,
     fields: Fields,
     /// What the law of the shop's country means for codes.
     legal_notes: Vec<String>,
@@ -123,15 +123,16 @@ struct CodesQuery {
 pub(crate) async fn list(Administrator(desk): Administrator) -> PageResult {
     let shop = &desk.shop;
     let query: CodesQuery = desk.query()?;
-    let codes = shop.buying.codes.all().await?;
+    let (codes, is_certain) = shop.buying.codes.all().await?;
     let uses = shop.buying.codes.uses(&codes).await?;
     let rows: Vec<Row> = codes.iter().map(|code| Row::new(&desk, code, uses.get(&code.name).copied())).collect();
     let deleted = serde_json::from_str::<DiscountCode>(&query.deleted).ok();
     let deleted = deleted.filter(|code| rows.iter().all(|row| row.name != code.name.as_str()));
     let page = CodesPage {
         frame: desk.frame(Section::Discounts, desk.texts.desk_discounts().title()),
+        notice: (!is_certain).then(|| Notice::refusal(desk.texts.desk_discounts().maybe_outdated())),
         saved: rows.iter().find(|row| row.name == query.saved).map(|row| (row.name.clone(), row.link.clone())),
-        deleted: deleted.map(|code| CodeForm::from_code(desk.texts, &shop.currency, &code)),
+        deleted: deleted.map(|code| CodeForm::from_code(desk.texts, &shop.currency, &code).into_new()),
         rows,
         legal_notes: legal_notes(&shop.settings.current(), desk.texts, &shop.currency),
     };
@@ -153,7 +154,7 @@ pub(crate) async fn edit(Administrator(desk): Administrator) -> PageResult {
     let query: CodesQuery = desk.query()?;
     let mut form = CodeForm::default();
     if !query.edit.is_empty() {
-        let codes = desk.shop.buying.codes.all().await?;
+        let (codes, _) = desk.shop.buying.codes.all().await?;
         let Some(code) = codes.iter().find(|code| code.name.as_str() == query.edit) else { return Ok(see_other(PATH)) };
         form = CodeForm::from_code(desk.texts, &desk.shop.currency, code);
     }
@@ -162,16 +163,21 @@ pub(crate) async fn edit(Administrator(desk): Administrator) -> PageResult {
 
 pub(crate) async fn save(AdministratorForm(desk, form): AdministratorForm<CodeForm>) -> PageResult {
     let former = form.former.parse::<CodeName>().ok();
+    let shown = serde_json::from_str::<DiscountCode>(&form.shown).ok();
     // Staff can edit or bring back a code that has expired.
-    let earliest = if former.is_some() { Date::MIN } else { desk.settings().today() };
+    let earliest = if former.is_some() || shown.is_some() { Date::MIN } else { desk.settings().today() };
     let errors = match form.read(desk.texts, &desk.shop.currency, earliest) {
         Err(errors) => Ok(errors),
-        Ok(code) => match desk.shop.buying.codes.save(&code, former.as_ref()).await {
+        Ok(code) => match desk.shop.buying.codes.save(&code, former.as_ref(), shown.as_ref()).await {
             Ok(Saved::Done) => {
                 desk.shop.changes.record(desk.who(), Note::CodeSaved(code.name.to_string())).await;
                 return Ok(see_other(&format!("{PATH}?saved={}", encode(code.name.as_str()))));
             }
             Ok(Saved::NameTaken) => Ok(vec![Error::in_field("name", desk.texts.desk_discounts().code_taken())]),
+            Ok(Saved::Gone) => {
+                let error = Error::in_field("", desk.texts.desk_discounts().code_gone());
+                return Ok(render(&desk, &form.into_new(), Ok(vec![error])).await);
+            }
             Ok(Saved::Full) => Ok(vec![Error::in_field("", desk.texts.desk_discounts().too_many_codes(MAX_CODES))]),
             Err(problem) => Err(problem),
         },
@@ -193,7 +199,7 @@ async fn render(desk: &Desk, form: &CodeForm, errors: Result<Vec<Error>, Problem
         frame: desk.frame(Section::Discounts, title),
         title,
         notice,
-        former: &form.former,
+        form,
         fields: Fields::new(texts, form.fields(desk).await, &errors),
         errors,
         legal_notes: legal_notes(&desk.settings(), texts, &desk.shop.currency),

@@ -67,7 +67,7 @@ impl<'a> StaffPage<'a> {
     /// The role that the form proposes. A shop's first account is that of its owner.
     fn role(&self) -> Role {
         let default = if self.accounts.is_empty() { Role::Administrator } else { Role::Seller };
-        self.form.role.or(self.chosen.as_ref().map(|account| account.role)).unwrap_or(default)
+        self.form.chosen_role().or(self.chosen.as_ref().map(|account| account.role)).unwrap_or(default)
     }
 }
 
@@ -88,9 +88,18 @@ pub(crate) struct StaffForm {
     /// Empty to keep the password of an account.
     password: String,
     role: Option<Role>,
+    /// The role that the form of an existing account first showed.
+    shown_role: Option<Role>,
     /// Whether the form adds a person, and so must not replace an account.
     new: bool,
     remove: bool,
+}
+
+impl StaffForm {
+    /// Returns the role unless it was left as shown, so that a form which was opened earlier does not undo a demotion.
+    fn chosen_role(&self) -> Option<Role> {
+        self.role.filter(|role| Some(*role) != self.shown_role)
+    }
 }
 
 /// Why a form for an account or a token was not saved.
@@ -166,10 +175,18 @@ async fn apply(desk: &Desk, form: &StaffForm) -> Result<(Option<StaffAccount>, O
 }
 
 async fn read_account(desk: &Desk, form: &StaffForm, name: OperatorName) -> Result<StaffAccount, SaveError> {
-    desk.shop.settings.refresh().await;
-    let role = form.role.unwrap_or(Role::Seller);
-    match staff::find(&desk.shop, &name) {
+    let words = desk.texts.desk_access();
+    let is_certain = desk.shop.settings.refresh().await;
+    let stored = staff::find(&desk.shop, &name);
+    let kept_role = form.shown_role.and(stored.as_ref()).map(|account| account.role);
+    let role = form.chosen_role().or(kept_role).unwrap_or(Role::Seller);
+    match stored {
+        None if form.shown_role.is_some() => Err(FormError::new("", words.account_gone(&name)).into()),
         Some(account) if form.new => Err(SaveError::name_taken(desk.texts, &account.name)),
+        // Saving an outdated account would bring back its old role or password, or undo its removal.
+        Some(_) if !is_certain => {
+            Err(SaveError(StatusCode::SERVICE_UNAVAILABLE, FormError::new("", words.maybe_outdated())))
+        }
         Some(account) if form.password.is_empty() => Ok(account.with_role(role)),
         _ => {
             let password = parse_password(&desk.shop, desk.texts, &name, &form.password)?;

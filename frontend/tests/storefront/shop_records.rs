@@ -75,7 +75,7 @@ async fn write(shop: &Shop, kind: Kind, key: usize, value: Option<u8>) {
             let Some(percent) = value else { return drop(shop.buying.codes.delete(&name).await.expect("deleted")) };
             let (benefit, scope, (minimum, days)) = (Benefit::Percent(percent), Scope::Everything, Default::default());
             let code = DiscountCode { name, benefit, scope, minimum, days, max_uses: None };
-            shop.buying.codes.save(&code, Some(&code.name)).await.expect("saved");
+            shop.buying.codes.save(&code, Some(&code.name), None).await.expect("saved");
         }
         Kind::Publisher => {
             let contact = PublisherContact { publisher: name(key), address: text, ..PublisherContact::default() };
@@ -130,7 +130,8 @@ async fn read(shop: &Shop, kind: Kind, key: usize) -> Option<u8> {
     let name = name(key);
     let text = match kind {
         Kind::Code => {
-            let code = shop.buying.codes.all().await.expect("read").into_iter().find(|code| code.name.as_str() == name);
+            let code =
+                shop.buying.codes.all().await.expect("read").0.into_iter().find(|code| code.name.as_str() == name);
             let Benefit::Percent(percent) = code?.benefit else { panic!("another benefit") };
             percent.to_string()
         }

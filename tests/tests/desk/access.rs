@@ -254,3 +254,22 @@ async fn every_route_of_the_desk_checks_session_role_and_token() {
         }
     }
 }
+
+#[tokio::test]
+async fn an_outdated_form_or_replica_gives_no_access_back() {
+    let service = Service::start_with(small_shop().carts(3)).await;
+    for name in ["Bo", "Cy"] {
+        service.submits("/desk/staff", &[("name", name), ("password", PASSWORD), ("role", "administrator")]).await;
+    }
+    let shown = hidden(&service.desk.opens("/desk/staff?name=Cy").await.text, "shown_role").expect("a role");
+    let edit = [("name", "Cy"), ("password", "battery staple"), ("role", "administrator"), ("shown_role", &shown)];
+    service.submits("/desk/staff", &[("name", "Cy"), ("role", "seller")]).await;
+    service.follows("/desk/staff", &edit).await.has_text(&["Cy Seller"]);
+
+    service.shop.stop("cartA").await;
+    service.shop.stop("cartB").await;
+    service.posts("/desk/staff", &edit).await.has_status(503).has_text(&["Nothing was saved"]);
+    service.desk.opens("/desk/discounts").await.has_text(&["may be out of date"]);
+    service.submits("/desk/staff", &[("name", "Cy"), ("remove", "true")]).await;
+    service.posts("/desk/staff", &edit).await.has_status(422).has_text(&["Someone has removed the account of Cy"]);
+}

@@ -26,6 +26,8 @@ const MAX_SCOPE: usize = 410;
 pub(crate) struct CodeForm {
     /// The name of the code that is edited; empty for a new one.
     pub(super) former: String,
+    /// The code as the form first showed it, as JSON; empty for a new one.
+    pub(super) shown: String,
     pub(super) name: String,
     benefit: String,
     value: String,
@@ -45,6 +47,7 @@ impl CodeForm {
         };
         Self {
             former: code.name.to_string(),
+            shown: serde_json::json!(code).to_string(),
             name: code.name.to_string(),
             benefit: benefit.into(),
             value,
@@ -56,9 +59,15 @@ impl CodeForm {
         }
     }
 
-    pub(super) fn pairs(&self) -> [(&'static str, &str); 9] {
+    /// Returns the form that adds the code again, and so replaces no other one of its name.
+    pub(super) fn into_new(self) -> Self {
+        Self { former: String::new(), ..self }
+    }
+
+    pub(super) fn pairs(&self) -> [(&'static str, &str); 10] {
         [
             ("former", &self.former),
+            ("shown", &self.shown),
             ("name", &self.name),
             ("benefit", &self.benefit),
             ("value", &self.value),

@@ -63,6 +63,8 @@ pub enum Saved {
     Done,
     /// Another code has its name.
     NameTaken,
+    /// Someone has deleted or renamed it since the form was opened.
+    Gone,
     /// The shop has [`MAX_CODES`] codes.
     Full,
 }
@@ -141,27 +143,43 @@ impl Codes {
         Ok(limited().cloned().zip(ids.iter().map(|id| balances.get(id).map_or(0, |balance| balance.used))).collect())
     }
 
-    /// Returns all codes, by name.
-    pub async fn all(&self) -> Result<Vec<DiscountCode>, Problem> {
-        Ok(self.table.read().await?.all(&CODE).into_values().collect())
+    /// Returns all codes by name, and whether a quorum has confirmed them.
+    pub async fn all(&self) -> Result<(Vec<DiscountCode>, bool), Problem> {
+        let codes = self.table.read().await?;
+        Ok((codes.all(&CODE).into_values().collect(), codes.is_certain()))
     }
 
-    /// Adds a code, or replaces the one that is called `former`.
-    pub async fn save(&self, code: &DiscountCode, former: Option<&CodeName>) -> Result<Saved, Problem> {
+    /// Adds a code, or replaces the one that is called `former`. If `shown` is the code as the form showed it, only what differs from
+    /// that is changed, so that a colleague's edit stays.
+    pub async fn save(
+        &self,
+        code: &DiscountCode,
+        former: Option<&CodeName>,
+        shown: Option<&DiscountCode>,
+    ) -> Result<Saved, Problem> {
         // First, so that no code exists for which the checkout has no field.
         save_internal_setting(&self.settings, &self.currency, Setting::HasCodes, "yes".into()).await?;
         let save = |codes: &mut Edit| {
-            let is_replaced = former.is_some_and(|former| codes.has(&CODE, former.as_str()));
+            let stored = former.and_then(|former| codes.get(&CODE, former.as_str()));
             match codes.get(&CODE, code.name.as_str()) {
                 // A form that is sent twice finds its own code.
                 Some(other) if other != *code && former != Some(&code.name) => return Saved::NameTaken,
-                None if codes.all(&CODE).len() >= MAX_CODES && !is_replaced => return Saved::Full,
+                None if stored.is_none() && former.is_some() && shown.is_some() => return Saved::Gone,
+                None if stored.is_none() && codes.all(&CODE).len() >= MAX_CODES => return Saved::Full,
                 Some(_) | None => (),
             }
-            if let Some(former) = former {
-                codes.remove(&CODE, former.as_str());
+            let code = shown.zip(stored.as_ref()).map_or_else(|| code.clone(), |(shown, now)| merge(shown, code, now));
+            match stored {
+                // Unlike a put, this does not bring back a code whose deletion an outdated replica has missed.
+                Some(stored) if stored.name == code.name => {
+                    codes.update(&CODE, stored.name.as_str(), |old| *old = code)
+                }
+                Some(renamed) => {
+                    codes.remove(&CODE, renamed.name.as_str());
+                    codes.put(&CODE, code.name.as_str(), &code);
+                }
+                None => codes.put(&CODE, code.name.as_str(), &code),
             }
-            codes.put(&CODE, code.name.as_str(), code);
             Saved::Done
         };
         Ok(self.table.change(save).await?)
@@ -180,5 +198,20 @@ impl Codes {
         let codes = self.table.recent(CACHE_TIME, READ_TIMEOUT).await;
         // A table that could not be read may have codes.
         !codes.exists() || !codes.is_empty()
+    }
+}
+
+/// Returns the `stored` code with the changes that lead from `shown` to `edited`.
+fn merge(shown: &DiscountCode, edited: &DiscountCode, stored: &DiscountCode) -> DiscountCode {
+    fn pick<T: Clone + PartialEq>(shown: &T, edited: &T, stored: &T) -> T {
+        if edited == shown { stored.clone() } else { edited.clone() }
+    }
+    DiscountCode {
+        name: edited.name.clone(),
+        benefit: pick(&shown.benefit, &edited.benefit, &stored.benefit),
+        scope: pick(&shown.scope, &edited.scope, &stored.scope),
+        minimum: pick(&shown.minimum, &edited.minimum, &stored.minimum),
+        days: pick(&shown.days, &edited.days, &stored.days),
+        max_uses: pick(&shown.max_uses, &edited.max_uses, &stored.max_uses),
     }
 }

@@ -213,3 +213,21 @@ async fn a_repeated_request_gets_its_order_when_the_code_is_gone() {
     let another = customer.request(Method::POST, "/api/v1/cart/checkout").header("Idempotency-Key", "another");
     customer.send(another.json(&cart)).await.is_problem(409, "code-refused");
 }
+
+#[tokio::test]
+async fn a_form_that_was_opened_earlier_undoes_no_edit_of_a_code() {
+    let service = start(&[]).await;
+    save_code(&service, "MAY", "percent", "40", &[]).await;
+    let shown = tests::hidden(&service.desk.opens("/desk/discounts/code?edit=MAY").await.text, "shown").expect("shown");
+    let form = [("name", "MAY"), ("benefit", "percent"), ("value", "40"), ("minimum", "3"), ("shown", &shown)];
+    let edit = [&form[..], &[("former", "MAY")]].concat();
+    save_code(&service, "MAY", "percent", "10", &[("former", "MAY")]).await;
+    service.follows("/desk/discounts/code", &edit).await.has_text(&["10% off", "€3.00"]);
+
+    let deleted = service.follows("/desk/discounts", &[("delete", "MAY")]).await;
+    service.posts("/desk/discounts/code", &edit).await.has_status(422).has_text(&["Someone has deleted"]);
+    save_code(&service, "MAY", "percent", "5", &[]).await;
+    let former = tests::hidden(&deleted.text, "former").expect("the form of Undo");
+    let undo = [&form[..], &[("former", &former)]].concat();
+    service.posts("/desk/discounts/code", &undo).await.has_status(422).has_text(&["already have a code"]);
+}

@@ -135,6 +135,12 @@ texts! {
         common_password:
             en "This password is too easy to guess. Choose a different one, such as three unrelated words.",
             de "Dieses Passwort ist zu leicht zu erraten. Wählen Sie ein anderes, etwa drei Wörter ohne Zusammenhang.";
+        account_gone(name):
+            en "Someone has removed the account of {name} in the meantime, so nothing was saved.",
+            de "Das Konto von {name} wurde inzwischen entfernt, daher wurde nichts gespeichert.";
+        maybe_outdated:
+            en "Nothing was saved, because part of the shop isn’t responding and may know a newer state of this account. You can still add and remove accounts.",
+            de "Es wurde nichts gespeichert: Ein Teil des Shops antwortet nicht und kennt vielleicht einen neueren Stand dieses Kontos. Konten anlegen und entfernen können Sie weiterhin.";
         last_administrator(name):
             en "{name} is the only administrator, so nothing was changed. Make a colleague an administrator first.",
             de "Nur {name} hat die Rolle „Administration“, daher wurde nichts geändert. Geben Sie diese Rolle zuerst einer weiteren Person.";

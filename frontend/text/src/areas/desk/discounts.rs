@@ -93,6 +93,12 @@ texts! {
         code_hint: en "What customers type, such as SPRING20.", de "Was Ihre Kundschaft eingibt, etwa LESEN20.";
         invalid_code: en "A code has 3 to 30 letters, digits or hyphens.", de "Ein Code hat 3 bis 30 Buchstaben, Ziffern oder Bindestriche.";
         code_taken: en "You already have a code with this name. Edit that one, or choose another name.", de "Diesen Code gibt es schon. Bearbeiten Sie ihn, oder wählen Sie einen anderen Namen.";
+        code_gone:
+            en "Someone has deleted or renamed this code in the meantime. To add it again, press Save once more.",
+            de "Dieser Code wurde inzwischen gelöscht oder umbenannt. Speichern Sie noch einmal, um ihn neu anzulegen.";
+        maybe_outdated:
+            en "Part of the shop isn’t responding, so these codes may be out of date. If you edit one now, you may undo a recent change.",
+            de "Ein Teil des Shops antwortet nicht, daher sind diese Codes vielleicht veraltet. Wenn Sie jetzt einen bearbeiten, kann eine neuere Änderung verloren gehen.";
         too_many_codes(most): en "You can have up to {most} codes. Delete an old one first.", de "Mehr als {most} Codes sind nicht möglich. Löschen Sie zuerst einen alten.";
         benefit: en "Discount", de "Rabatt";
         by_percent: en "A percentage", de "In Prozent";
