@@ -1,6 +1,6 @@
 //! The shop behind a proxy: the addresses in its answers, and the forms that it accepts.
 
-use crate::stage::{Answer, Stage};
+use crate::stage::{Answer, Stage, frontend_settings};
 use frontend::start::Settings;
 use reqwest::{Method, RequestBuilder};
 use tier_clients::cache::CacheMode;
@@ -24,22 +24,7 @@ async fn a_shop_sells_behind_a_proxy_that_hides_its_address_if_that_is_configure
     let shop = "http://shop.example:8080";
     assert_eq!(buys(&stage, 0, shop, &[]).await.status, 403, "the request looks cross-site");
     let url = Some(shop.parse().expect("an address"));
-    stage
-        .add_frontend_with(
-            "frontendB",
-            Settings {
-                cache: CacheMode::Join,
-                currency: None,
-                url,
-                certificate: None,
-                is_public: false,
-                renewer: None,
-                public_ports: Vec::new(),
-                stripe_api: payments::stripe::StripeApi::official(),
-                library_api_url: None,
-            },
-        )
-        .await;
+    stage.add_frontend_with("frontendB", Settings { currency: None, url, ..frontend_settings(CacheMode::Join) }).await;
     assert_eq!(buys(&stage, 1, shop, &[]).await.status, 303);
     let direct = format!("http://{}", stage.host_of(1));
     assert_eq!(buys(&stage, 1, &direct, &[]).await.status, 303, "its own address works as well");
@@ -70,22 +55,7 @@ async fn a_proxy_on_this_machine_may_name_the_host_that_browsers_asked_for() {
 async fn with_an_encrypted_address_cookies_are_sent_by_encrypted_connections_only() {
     let mut stage = Stage::open().await;
     let url = Some("https://shop.example".parse().expect("an address"));
-    stage
-        .add_frontend_with(
-            "frontendB",
-            Settings {
-                cache: CacheMode::Join,
-                currency: None,
-                url,
-                certificate: None,
-                is_public: false,
-                renewer: None,
-                public_ports: Vec::new(),
-                stripe_api: payments::stripe::StripeApi::official(),
-                library_api_url: None,
-            },
-        )
-        .await;
+    stage.add_frontend_with("frontendB", Settings { currency: None, url, ..frontend_settings(CacheMode::Join) }).await;
     let page = stage.get_from(1, "/books/1").await;
     assert!(page.header("set-cookie").contains("; Secure"), "{page:?}");
     assert!(!page.header("strict-transport-security").is_empty(), "{page:?}");

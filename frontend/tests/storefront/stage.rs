@@ -104,6 +104,20 @@ fn start(
     Running { member, stopper, ended }
 }
 
+pub(crate) fn frontend_settings(cache: CacheMode) -> Settings {
+    Settings {
+        cache,
+        currency: Some("€".into()),
+        url: None,
+        certificate: None,
+        is_public: false,
+        renewer: None,
+        public_ports: Vec::new(),
+        stripe_api: payments::stripe::StripeApi::official(),
+        library_api_url: None,
+    }
+}
+
 /// Returns the books that most tests use.
 pub(crate) fn books() -> Vec<domain::ItemState> {
     vec![
@@ -162,21 +176,7 @@ impl Stage {
 
     /// Adds a frontend to the shop.
     pub(crate) async fn add_frontend(&mut self, name: &str, cache: CacheMode) {
-        self.add_frontend_with(
-            name,
-            Settings {
-                cache,
-                currency: Some("€".into()),
-                url: None,
-                certificate: None,
-                is_public: false,
-                renewer: None,
-                public_ports: Vec::new(),
-                stripe_api: payments::stripe::StripeApi::official(),
-                library_api_url: None,
-            },
-        )
-        .await;
+        self.add_frontend_with(name, frontend_settings(cache)).await;
     }
 
     /// Adds a frontend with its own settings.

@@ -219,6 +219,7 @@ async fn a_form_that_was_opened_earlier_undoes_no_edit_of_a_code() {
     let service = start(&[]).await;
     save_code(&service, "MAY", "percent", "40", &[]).await;
     let shown = tests::hidden(&service.desk.opens("/desk/discounts/code?edit=MAY").await.text, "shown").expect("shown");
+    let shown = shown.replace("&#34;", "\"");
     let form = [("name", "MAY"), ("benefit", "percent"), ("value", "40"), ("minimum", "3"), ("shown", &shown)];
     let edit = [&form[..], &[("former", "MAY")]].concat();
     save_code(&service, "MAY", "percent", "10", &[("former", "MAY")]).await;
