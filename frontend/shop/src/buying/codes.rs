@@ -172,7 +172,7 @@ impl Codes {
             match stored {
                 // Unlike a put, this does not bring back a code whose deletion an outdated replica has missed.
                 Some(stored) if stored.name == code.name => {
-                    codes.update(&CODE, stored.name.as_str(), |old| *old = code)
+                    codes.update(&CODE, stored.name.as_str(), |old| *old = code);
                 }
                 Some(renamed) => {
                     codes.remove(&CODE, renamed.name.as_str());
