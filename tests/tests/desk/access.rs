@@ -257,7 +257,7 @@ async fn every_route_of_the_desk_checks_session_role_and_token() {
 
 #[tokio::test]
 async fn an_outdated_form_or_replica_gives_no_access_back() {
-    let service = Service::start_with(small_shop().carts(3)).await;
+    let service = Service::start_with(tests::Cluster::builder().carts(3)).await;
     for name in ["Bo", "Cy"] {
         service.submits("/desk/staff", &[("name", name), ("password", PASSWORD), ("role", "administrator")]).await;
     }
