@@ -161,8 +161,7 @@ fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
     if session.has_ended(clock::now_ms() / 1000) || shop.people.staff.sign_outs.refuses(session) {
         return None;
     }
-    let Some(version) = session.staff else { return Some(Role::Administrator) };
-    staff_accounts::find(shop, session.who()).filter(|account| account.version == version).map(|account| account.role)
+    session.staff.map_or(Some(Role::Administrator), |version| staff_accounts::role(shop, session.who(), version))
 }
 
 pub fn needs_administrator() -> Problem {

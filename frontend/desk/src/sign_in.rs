@@ -10,7 +10,7 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::account::Password;
-use domain::{OperatorName, Problem};
+use domain::{OperatorName, Problem, ProblemKind};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::clock;
@@ -169,7 +169,13 @@ pub(crate) async fn sign_in(shop: Data<Shop>, request: HttpRequest, Form(form): 
         Ok(who) => who,
         Err(error) => return Ok(refuse(StatusCode::UNPROCESSABLE_ENTITY, error)),
     };
-    Ok(match authenticate(&shop, &request, &who, &form.token).await? {
+    let session = match authenticate(&shop, &request, &who, &form.token).await {
+        Err(problem) if problem.kind == ProblemKind::CartReplicasUnavailable => {
+            return Ok(refuse(StatusCode::SERVICE_UNAVAILABLE, FormError::new("", texts.desk_access().only_token())));
+        }
+        result => result?,
+    };
+    Ok(match session {
         Ok(session) => enter(&shop, &request, &session, next),
         Err(DeskSignInError::Wrong) => {
             tracing::warn!("a sign-in at the desk failed: wrong token or password");

@@ -15,6 +15,8 @@ use tokio::sync::watch;
 pub const SETTINGS_KEY: &str = "shop/settings";
 /// Time between two reads. A change made at another frontend is visible here after at most this time.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
+/// The same until a quorum has responded, because staff are signed out for so long.
+const RETRY_INTERVAL: Duration = Duration::from_millis(250);
 /// The recipient of secrets in forms. It differs from those of stored ones, so that neither can stand in for the other.
 const FORM_RECIPIENT: &str = "the next form";
 
@@ -116,7 +118,7 @@ impl SettingsStore {
     /// Reads the settings periodically, and encrypts plain secrets. Never returns, unless the shop has no carts.
     pub async fn keep_current(&self) {
         while !self.store.is_none() {
-            tokio::time::sleep(REFRESH_INTERVAL).await;
+            tokio::time::sleep(if self.table.is_confirmed() { REFRESH_INTERVAL } else { RETRY_INTERVAL }).await;
             // Without a quorum, a plain secret may be one that has been replaced.
             if self.refresh().await && record::has_plain_secret(&self.table.last()) {
                 self.encrypt_secrets().await;
@@ -225,6 +227,19 @@ impl SettingsStore {
         let draft = self.try_change(save).await?;
         self.load_zip_table().await;
         Ok(draft)
+    }
+
+    /// The last known table, for granting access; `None` until a quorum has responded, because one replica may have missed a removal.
+    pub fn confirmed_contents(&self) -> Option<Contents> {
+        self.table.is_confirmed().then(|| self.table.last())
+    }
+
+    /// Like [`Self::confirmed_contents`], but asks the replicas if necessary.
+    pub async fn load_confirmed(&self) -> Result<Contents, ObjectsError> {
+        if !self.table.is_confirmed() {
+            self.refresh().await;
+        }
+        self.confirmed_contents().ok_or(ObjectsError::Unreachable)
     }
 
     /// The last known table, which also has the staff and the API tokens; `None` before the first read.

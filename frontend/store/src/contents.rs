@@ -182,7 +182,6 @@ impl Edit {
         record
     }
 
-    /// Removes everything.
     pub fn clear(&mut self) {
         self.remove_items(|_| true);
     }

@@ -6,6 +6,7 @@ use crate::{Contents, Edit, Kind, Store, StoreError};
 use crdt::{CounterMap, Object};
 use futures::future::try_join_all;
 use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tier_clients::objects::{Objects, ObjectsError, counters};
@@ -28,6 +29,7 @@ impl Table {
                 objects: store.objects.clone(),
                 key,
                 known: Mutex::default(),
+                is_confirmed: AtomicBool::new(false),
                 polled_at: Mutex::default(),
             })
         };
@@ -49,6 +51,11 @@ impl Table {
     /// Returns what was read or written so far. It asks no replica.
     pub fn last(&self) -> Contents {
         Contents::new(self.shards.iter().map(|shard| Arc::clone(&shard.known())).collect(), false)
+    }
+
+    /// Whether a quorum has responded since this process started. Until then, the contents may be as old as one replica's last outage.
+    pub fn is_confirmed(&self) -> bool {
+        self.store.is_none() || self.shards.iter().all(|shard| shard.is_confirmed.load(Ordering::Acquire))
     }
 
     /// Returns the table as the replicas that respond know it.
@@ -131,6 +138,7 @@ struct StoredShard {
     /// The key of its first object.
     key: Key,
     known: Mutex<Arc<Shard>>,
+    is_confirmed: AtomicBool,
     /// When [`Table::recent`] last tried to read it.
     polled_at: Mutex<Option<Instant>>,
 }
@@ -170,6 +178,7 @@ impl StoredShard {
         // A record that has moved is missing from its old object, and only a quorum is sure to have its new entry.
         states.retain(|position, _| has_quorum || !known.objects.get(*position).is_some_and(shard::is_full));
         self.remember(&states);
+        self.is_confirmed.fetch_or(has_quorum, Ordering::Release);
         Ok(has_quorum)
     }
 

@@ -6,6 +6,7 @@ use reqwest::Method;
 use reqwest::header::{ACCEPT, REFERER};
 use serde_json::json;
 use tests::desk::{at_desk, sends_file, sends_form, sends_from, signs_in_as, with_file};
+use tests::discounts::save_code;
 use tests::service::{Service, orders, until_status};
 use tests::trade::PlacedOrder;
 use tests::{Answer, Customer, assert_has, assert_lacks, hidden};
@@ -272,4 +273,36 @@ async fn an_outdated_form_or_replica_gives_no_access_back() {
     service.desk.opens("/desk/discounts").await.has_text(&["may be out of date"]);
     service.submits("/desk/staff", &[("name", "Cy"), ("remove", "true")]).await;
     service.posts("/desk/staff", &edit).await.has_status(422).has_text(&["Someone has removed the account of Cy"]);
+}
+
+#[tokio::test]
+async fn a_replica_that_has_missed_changes_undoes_none_of_them() {
+    let service = Service::start_with(tests::Cluster::builder().carts(3)).await;
+    let shop = &service.shop;
+    service.submits("/desk/staff", &[("name", "Cy"), ("password", PASSWORD), ("role", "seller")]).await;
+    for name in ["GONE", "CUT"] {
+        save_code(&service, name, "percent", "40", &[]).await;
+    }
+    let cy = shop.customer();
+    signs_in_as(&cy, "Cy", PASSWORD).await.has_status(303);
+    shop.stop("cartC").await;
+    service.submits("/desk/staff", &[("name", "Cy"), ("remove", "true")]).await;
+    service.submits("/desk/discounts", &[("delete", "GONE")]).await;
+    save_code(&service, "CUT", "percent", "10", &[("former", "CUT")]).await;
+    for name in ["frontend", "cartA", "cartB"] {
+        shop.stop(name).await;
+    }
+    shop.launch("cartC");
+    shop.restart("frontend").await;
+
+    service.shows("/desk/discounts", "GONE").await;
+    cy.opens("/desk/today").await.has_status(303);
+    signs_in_as(&cy, "Cy", PASSWORD).await.has_status(503).has_text(&["use the operator token"]);
+    shop.customer().opens("/cart?code=GONE").await.has_text(&["We can’t check this code"]);
+    for name in ["GONE", "CUT"] {
+        save_code(&service, name, "percent", "40", &[("former", name), ("minimum", "3")]).await;
+    }
+    shop.opens().await;
+    let codes = service.shows("/desk/discounts", "10% off").await;
+    assert_lacks(&codes.has_text(&["€3.00"]).text, &["GONE"]);
 }

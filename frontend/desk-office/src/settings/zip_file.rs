@@ -88,7 +88,12 @@ fn read_row(
 
 /// Reads five digits or ZIP+4, also after a spreadsheet has dropped the zeros in front.
 fn read_code(text: &str) -> Option<u32> {
-    let digits = text.split(['-', ' ']).next()?;
+    let mut parts = text.split(['-', ' ']).filter(|part| !part.is_empty());
+    let digits = parts.next()?;
+    // A range or a list must not count as its first code.
+    if parts.next().is_some_and(|plus_four| plus_four.len() != 4) || parts.next().is_some() {
+        return None;
+    }
     let number: u32 = digits.parse().ok().filter(|_| digits.bytes().all(|byte| byte.is_ascii_digit()))?;
     match digits.len() {
         3..=5 => Some(number),
@@ -159,6 +164,7 @@ mod tests {
             (9, words.second_rate("53703", 2)),
         ];
         assert_eq!(table(file), Err(expected));
+        assert_eq!(["53701-53726", "53202 53203", "53202-1234 53203"].map(read_code), [None; 3]);
     }
 
     #[test]

@@ -10,15 +10,19 @@ use domain::draw::{Draw, DrawKey, DrawKind};
 use domain::{Problem, ProblemKind};
 use own_pages::PageStore;
 use pricing::{Discount, DiscountCode, Inapplicable, Scope};
+use serde_json::{Map, Value, json};
 use session::rate_limiter::{Address, RateLimited};
 use settings::{Setting, SettingsStore};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
-use store::{Edit, Kind, Store, Table};
+use store::{Edit, Fields, Kind, Record, Store, Table};
 
 pub const MAX_CODES: usize = 1_000;
-const CODE: Kind<DiscountCode> = Kind::json("", "code");
+const WHOLE: &str = "code";
+const CODE: Kind<StoredCode> = Kind::fields("");
+/// A code without edited parts, which takes half the room.
+const NEW_CODE: Kind<DiscountCode> = Kind::json("", WHOLE);
 /// How long the cart and the checkout may take to notice the first code, or the end of the last one.
 const CACHE_TIME: Duration = Duration::from_secs(2);
 const READ_TIMEOUT: Duration = Duration::from_millis(500);
@@ -99,7 +103,11 @@ impl Codes {
         self.guesses.count(name.as_str(), from)?;
         let settings = self.settings.loaded().await.map_err(|_| CodeError::Unavailable)?;
         let codes = self.table.read().await.map_err(|_| CodeError::Unavailable)?;
-        let DiscountCode { name, benefit, scope, minimum, days, max_uses } =
+        // The only replica that has ever responded may have missed that the code was deleted.
+        if !self.table.is_confirmed() {
+            return Err(CodeError::Unavailable);
+        }
+        let StoredCode(DiscountCode { name, benefit, scope, minimum, days, max_uses }) =
             codes.get(&CODE, name.as_str()).ok_or(CodeError::Unknown)?;
         if let Some(first) = days.first.filter(|first| settings.today() < *first) {
             return Err(CodeError::NotYet(first));
@@ -146,7 +154,7 @@ impl Codes {
     /// Returns all codes by name, and whether a quorum has confirmed them.
     pub async fn all(&self) -> Result<(Vec<DiscountCode>, bool), Problem> {
         let codes = self.table.read().await?;
-        Ok((codes.all(&CODE).into_values().collect(), codes.is_certain()))
+        Ok((codes.all(&CODE).into_values().map(|code| code.0).collect(), codes.is_certain()))
     }
 
     /// Adds a code, or replaces the one that is called `former`. If `shown` is the code as the form showed it, only what differs from
@@ -160,10 +168,10 @@ impl Codes {
         // First, so that no code exists for which the checkout has no field.
         save_internal_setting(&self.settings, &self.currency, Setting::HasCodes, "yes".into()).await?;
         let save = |codes: &mut Edit| {
-            let stored = former.and_then(|former| codes.get(&CODE, former.as_str()));
+            let stored = former.and_then(|former| codes.get(&CODE, former.as_str())).map(|code| code.0);
             match codes.get(&CODE, code.name.as_str()) {
                 // A form that is sent twice finds its own code.
-                Some(other) if other != *code && former != Some(&code.name) => return Saved::NameTaken,
+                Some(StoredCode(other)) if other != *code && former != Some(&code.name) => return Saved::NameTaken,
                 None if stored.is_none() && former.is_some() && shown.is_some() => return Saved::Gone,
                 None if stored.is_none() && codes.all(&CODE).len() >= MAX_CODES => return Saved::Full,
                 Some(_) | None => (),
@@ -172,13 +180,13 @@ impl Codes {
             match stored {
                 // Unlike a put, this does not bring back a code whose deletion an outdated replica has missed.
                 Some(stored) if stored.name == code.name => {
-                    codes.update(&CODE, stored.name.as_str(), |old| *old = code);
+                    codes.update(&CODE, stored.name.as_str(), |old| old.0 = code);
                 }
                 Some(renamed) => {
                     codes.remove(&CODE, renamed.name.as_str());
-                    codes.put(&CODE, code.name.as_str(), &code);
+                    codes.put(&NEW_CODE, code.name.as_str(), &code);
                 }
-                None => codes.put(&CODE, code.name.as_str(), &code),
+                None => codes.put(&NEW_CODE, code.name.as_str(), &code),
             }
             Saved::Done
         };
@@ -187,7 +195,7 @@ impl Codes {
 
     /// Deletes a code, and returns it. Orders keep their discount.
     pub async fn delete(&self, name: &CodeName) -> Result<Option<DiscountCode>, Problem> {
-        Ok(self.table.change(|codes| codes.remove(&CODE, name.as_str())).await?)
+        Ok(self.table.change(|codes| codes.remove(&CODE, name.as_str())).await?.map(|code| code.0))
     }
 
     /// Whether to ask customers for a code. A shop that has never had one does not read the table for this.
@@ -198,6 +206,27 @@ impl Codes {
         let codes = self.table.recent(CACHE_TIME, READ_TIMEOUT).await;
         // A table that could not be read may have codes.
         !codes.exists() || !codes.is_empty()
+    }
+}
+
+/// A code with a field for each part that staff have edited, so that edits of different parts stay when replicas merge. These fields
+/// override the one with the whole code, which is all that release 0.6 reads.
+struct StoredCode(DiscountCode);
+
+impl Record for StoredCode {
+    fn from_fields(_: &str, fields: &Fields) -> Option<Self> {
+        let mut code: Map<String, Value> = serde_json::from_str(fields.get(WHOLE)?).ok()?;
+        for (part, value) in fields.iter().filter(|(part, _)| *part != WHOLE) {
+            code.insert(part.clone(), value.parse().ok()?);
+        }
+        serde_json::from_value(code.into()).ok().map(Self)
+    }
+
+    fn to_fields(&self) -> Fields {
+        let DiscountCode { name: _, benefit, scope, minimum, days, max_uses } = &self.0;
+        let names = [WHOLE, "benefit", "scope", "minimum", "days", "max_uses"];
+        let values = [json!(self.0), json!(benefit), json!(scope), json!(minimum), json!(days), json!(max_uses)];
+        names.into_iter().zip(values).map(|(name, value)| (name.into(), value.to_string())).collect()
     }
 }
 

@@ -62,6 +62,12 @@ pub fn find(shop: &Shop, name: &OperatorName) -> Option<StaffAccount> {
     shop.settings.contents()?.get(&ACCOUNT, &key(name))
 }
 
+/// Returns the role of a session that began with this version of an account; `None` if the account has changed since, or may have.
+pub fn role(shop: &Shop, name: &OperatorName, version: Uuid) -> Option<Role> {
+    let account = shop.settings.confirmed_contents()?.get(&ACCOUNT, &key(name))?;
+    (account.version == version).then_some(account.role)
+}
+
 /// Returns all accounts, by name.
 pub fn all(shop: &Shop) -> Vec<StaffAccount> {
     let mut all: Vec<StaffAccount> = shop.settings.contents().unwrap_or_default().all(&ACCOUNT).into_values().collect();
@@ -75,9 +81,7 @@ pub fn all(shop: &Shop) -> Vec<StaffAccount> {
 /// [`AccountError`] if the accounts or the password can't be checked now.
 pub async fn verify(shop: &Shop, name: &OperatorName, password: &str) -> Result<Option<StaffAccount>, AccountError> {
     let Ok(password) = Password::try_from(password.to_owned()) else { return Ok(None) };
-    // The accounts are in the settings. Before those are read, a right password would be called wrong.
-    shop.settings.loaded().await?;
-    let account = find(shop, name);
+    let account = shop.settings.load_confirmed().await?.get(&ACCOUNT, &key(name));
     let is_right = shop
         .people
         .accounts

@@ -62,10 +62,9 @@ fn key(secret: &str) -> String {
 /// Returns the token with this secret.
 ///
 /// # Errors
-/// 503 if this frontend has never read the tokens, and can't now.
+/// 503 if this frontend has never read the tokens from a quorum, and can't now.
 pub async fn find(shop: &Shop, secret: &str) -> Result<Option<ApiToken>, Problem> {
-    shop.settings.loaded().await?;
-    Ok(shop.settings.contents().and_then(|table| table.get(&TOKEN, &key(secret))))
+    Ok(shop.settings.load_confirmed().await?.get(&TOKEN, &key(secret)))
 }
 
 /// Returns all tokens, by name.

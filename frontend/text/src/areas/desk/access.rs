@@ -135,6 +135,9 @@ texts! {
         common_password:
             en "This password is too easy to guess. Choose a different one, such as three unrelated words.",
             de "Dieses Passwort ist zu leicht zu erraten. Wählen Sie ein anderes, etwa drei Wörter ohne Zusammenhang.";
+        only_token:
+            en "Your password can’t be checked, because part of the shop isn’t responding. Try again later, or use the operator token as the password.",
+            de "Ihr Passwort lässt sich nicht prüfen, weil ein Teil des Shops nicht antwortet. Versuchen Sie es später, oder geben Sie das Betreiber-Token als Passwort ein.";
         account_gone(name):
             en "Someone has removed the account of {name} in the meantime, so nothing was saved.",
             de "Das Konto von {name} wurde inzwischen entfernt, daher wurde nichts gespeichert.";

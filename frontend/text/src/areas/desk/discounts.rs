@@ -97,8 +97,8 @@ texts! {
             en "Someone has deleted or renamed this code in the meantime. To add it again, press Save once more.",
             de "Dieser Code wurde inzwischen gelöscht oder umbenannt. Speichern Sie noch einmal, um ihn neu anzulegen.";
         maybe_outdated:
-            en "Part of the shop isn’t responding, so these codes may be out of date. If you edit one now, you may undo a recent change.",
-            de "Ein Teil des Shops antwortet nicht, daher sind diese Codes vielleicht veraltet. Wenn Sie jetzt einen bearbeiten, kann eine neuere Änderung verloren gehen.";
+            en "Part of the shop isn’t responding, so these codes may be out of date.",
+            de "Ein Teil des Shops antwortet nicht, daher sind diese Codes vielleicht veraltet.";
         too_many_codes(most): en "You can have up to {most} codes. Delete an old one first.", de "Mehr als {most} Codes sind nicht möglich. Löschen Sie zuerst einen alten.";
         benefit: en "Discount", de "Rabatt";
         by_percent: en "A percentage", de "In Prozent";
