@@ -181,9 +181,6 @@ impl Frontend {
 }
 
 /// Starts to listen as `member`, and to watch the other tiers. `listed` has the cart replicas that are registered in ZooKeeper.
-///
-/// # Errors
-/// [`ServeError`] if it can't listen.
 pub fn bind(
     member: Member,
     secrets: Secrets,

@@ -2,6 +2,7 @@
 
 use crate::Cluster;
 use std::fs;
+use std::path::Path;
 use std::process::Output;
 
 /// Returns the stdout and stderr of a command.
@@ -43,4 +44,17 @@ pub fn lose_data(shop: &Cluster) {
 pub async fn restore(shop: &Cluster, arguments: &[&str]) -> String {
     lose_data(shop);
     succeeds(shop, &[&["restore"], arguments].concat()).await
+}
+
+/// Copies a replica's files, as an operator does who uses no command for it.
+pub fn copy_files(from: &Path, to: &Path) {
+    fs::create_dir_all(to).expect("a directory can be made");
+    for entry in fs::read_dir(from).expect("the directory can be read") {
+        let entry = entry.expect("an entry");
+        // The directory is the search index, which the catalog rebuilds from its data.
+        if entry.path().is_dir() {
+            continue;
+        }
+        fs::copy(entry.path(), to.join(entry.file_name())).expect("a file can be copied");
+    }
 }

@@ -30,7 +30,7 @@ pub use bucket::{BucketField, BucketSettings, InvalidBucketField};
 pub use host::{Host, NotAHost};
 pub use machines::{Machine, machines};
 pub use membership::{Ensemble, MembershipSetting, ZooKeeperAddress};
-pub use mistakes::EnvCfgErrors;
+pub use mistakes::{EnvCfgErrors, excerpt};
 pub use name::{InvalidReplicaName, ReplicaName, Tier};
 pub use paths::{Paths, path_error};
 pub use public::AcmeSettings;

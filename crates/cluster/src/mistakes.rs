@@ -114,8 +114,8 @@ impl Mistake {
     }
 }
 
-/// Shortens a text from the file for a message.
-pub(crate) fn excerpt(text: &str) -> String {
+/// Shortens an untrusted text for a message.
+pub fn excerpt(text: &str) -> String {
     match text.char_indices().nth(MAX_EXCERPT_LENGTH) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),

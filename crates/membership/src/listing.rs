@@ -8,14 +8,13 @@ use crate::accepted::AcceptedReplicas;
 use crate::node::{Address, MAX_DATA, NodeName};
 use crate::view::ListedMember;
 use cluster::Member;
+use cluster::excerpt;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of nodes in a directory. With more, the list is not read.
 pub(crate) const MAX_NODES: usize = 1024;
 /// Maximum number of nodes with valid names: several for each letter.
 pub(crate) const MAX_MEMBERS: usize = 256;
-/// Maximum length of an invalid name in a message, in characters.
-const MAX_EXCERPT_LENGTH: usize = 40;
 
 /// Messages about invalid nodes.
 pub(crate) type Complaints = BTreeSet<String>;
@@ -81,14 +80,6 @@ fn check(node: &Node, accepted: &AcceptedReplicas) -> Result<Member, String> {
     let Some(data) = &node.data else { return Err(format!("it holds more than {MAX_DATA} bytes")) };
     let address = Address::parse(data).ok_or_else(|| "it holds no address".to_owned())?;
     accepted.check(&node.name.replica, address)
-}
-
-/// Shortens an untrusted text for a message.
-fn excerpt(text: &str) -> String {
-    match text.char_indices().nth(MAX_EXCERPT_LENGTH) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
 }
 
 /// The complaints that were already logged.

@@ -182,16 +182,8 @@ pub(crate) fn unreadable(error: Option<&PayloadError>) -> Problem {
     }
 }
 
-/// Configures actix-web's own extractors: errors in the style of the scope, and bodies of at most [`BODY_BYTES`].
-///
-/// For a scope or an app: `.configure(extractor_config(ErrorStyle::Classic))`. [`crate::Server`] does this for the whole app,
-/// so a scope that only has another style needs just `.app_data(ErrorStyle::Classic)`.
-pub fn extractor_config(style: ErrorStyle) -> impl FnOnce(&mut ServiceConfig) {
-    extractor_config_sized(style, BODY_BYTES)
-}
-
-/// [`extractor_config`] with bodies of at most `body_bytes`, for a scope that accepts larger ones.
-pub fn extractor_config_sized(style: ErrorStyle, body_bytes: usize) -> impl FnOnce(&mut ServiceConfig) {
+/// Configures actix-web's own extractors: errors in the style of the scope, and bodies of at most `body_bytes`.
+pub fn extractor_config(style: ErrorStyle, body_bytes: usize) -> impl FnOnce(&mut ServiceConfig) {
     // The style is read for each error, because an inner scope can have its own.
     let refuse = |problem, request: &HttpRequest| ErrorStyle::from_request(request).refuse(problem);
     move |config| {

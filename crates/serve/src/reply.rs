@@ -15,7 +15,7 @@ use domain::{Problem, ProblemKind};
 use public_api::classic::Failure;
 use std::num::NonZeroU16;
 
-pub use crate::input::{extractor_config, extractor_config_sized};
+pub use crate::input::extractor_config;
 
 /// The media type of RFC 9457.
 const PROBLEM_JSON: &str = "application/problem+json";

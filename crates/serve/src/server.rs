@@ -16,7 +16,7 @@ use crate::access::Access;
 use crate::certificate::Certificate;
 use crate::connection_slots::{ConnectionSlots, raise_file_limit};
 use crate::health::{self, Readiness};
-use crate::reply::{ErrorStyle, extractor_config_sized};
+use crate::reply::{ErrorStyle, extractor_config};
 use crate::{SharedAddresses, endpoint, input, telemetry, tls};
 use actix_web::App;
 use actix_web::dev::ServerHandle;
@@ -50,7 +50,7 @@ pub struct Server {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Maximum size of a request body, in bytes. A scope can have its own, see [`extractor_config_sized`].
+    /// Maximum size of a request body, in bytes. A scope can have its own, see [`extractor_config`].
     pub body_bytes: usize,
     /// Maximum open connections, if the process may open enough files. Further ones wait to be accepted.
     pub connections: usize,
@@ -140,7 +140,7 @@ impl Server {
             App::new()
                 .app_data(secrets.clone())
                 .app_data(shown.clone())
-                .configure(extractor_config_sized(ErrorStyle::Problem, limits.body_bytes))
+                .configure(extractor_config(ErrorStyle::Problem, limits.body_bytes))
                 .configure(|config| endpoint::register(config, health::endpoints(), |resource| resource))
                 .configure(&*configure)
                 .wrap(Access { body: limits.body })

@@ -95,7 +95,7 @@ impl BookChangeForm {
     async fn price_question(&self, desk: &Desk, id: ItemId) -> Option<(String, u32)> {
         let shop = &desk.shop;
         let (old, new) = (Money::from_cents(self.was?.into()).ok()?, Money::typed(&self.value).ok()?);
-        let money = |price: Money| desk.texts.money(price.cents().into(), &shop.currency);
+        let money = |price: Money| desk.money(price.cents().into());
         if self.confirmed == Some(new.cents()) {
             return None;
         }

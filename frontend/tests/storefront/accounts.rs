@@ -12,10 +12,6 @@ use wire::cart::Key;
 
 const SESSION: &str = "/api/v1/session";
 
-fn body(answer: &Answer) -> Value {
-    serde_json::from_str(&answer.body).unwrap_or_else(|error| panic!("{error}: {}", answer.body))
-}
-
 fn ada(password: &str) -> Value {
     json!({"email": "ada@example.org", "password": password})
 }
@@ -32,7 +28,7 @@ impl Browser<'_> {
     async fn is(&mut self) -> Value {
         let answer = self.calls(Method::GET, SESSION, None).await;
         assert_eq!(answer.status, 200, "{}", answer.body);
-        body(&answer)["email"].clone()
+        answer.json()["email"].clone()
     }
 
     async fn puts_aside(&mut self, item: u32, quantity: u32) {
@@ -50,7 +46,7 @@ impl Browser<'_> {
     async fn cart(&mut self) -> BTreeMap<u64, u64> {
         let answer = self.calls(Method::GET, "/api/v1/cart", None).await;
         assert_eq!(answer.status, 200, "{}", answer.body);
-        let lines = body(&answer)["lines"].as_array().expect("lines").clone();
+        let lines = answer.json()["lines"].as_array().expect("lines").clone();
         let number = |value: &Value| value.as_u64().expect("a number");
         lines.iter().map(|line| (number(&line["item"]), number(&line["quantity"]))).collect()
     }
@@ -63,7 +59,7 @@ async fn a_new_member_is_signed_in_at_every_frontend_until_they_sign_out() {
     let mut browser = Browser::new(&stage);
     assert_eq!(browser.is().await, Value::Null);
     let made = browser.signs_up("correct horse").await;
-    assert_eq!((made.status, body(&made)), (201, json!({"signed_in": true, "email": "ada@example.org"})));
+    assert_eq!((made.status, made.json()), (201, json!({"signed_in": true, "email": "ada@example.org"})));
     let set = made.header("set-cookie");
     assert!(set.contains("HttpOnly") && set.contains("SameSite=Lax") && set.contains("Max-Age="), "{set}");
     assert!(!set.contains("ada") && made.header("cache-control") == "no-store");
@@ -71,7 +67,7 @@ async fn a_new_member_is_signed_in_at_every_frontend_until_they_sign_out() {
     assert_eq!(browser.is().await, "ada@example.org");
     let member = browser.cookie.clone();
     let out = browser.calls(Method::DELETE, SESSION, None).await;
-    assert_eq!((out.status, body(&out)), (200, json!({"signed_in": false, "email": null})));
+    assert_eq!((out.status, out.json()), (200, json!({"signed_in": false, "email": null})));
     assert!(browser.cookie != member && browser.is().await == Value::Null);
     let before = browser.cookie.clone();
     assert_eq!(browser.signs_in("correct horse").await.status, 200);
@@ -90,7 +86,7 @@ async fn an_address_has_one_account_however_its_domain_is_written() {
         Some(json!({"email": " ada@EXAMPLE.org ", "password": "battery staple"})),
     );
     let again = again.await;
-    assert_eq!((again.status, &body(&again)["field"]), (409, &json!("email")), "{}", again.body);
+    assert_eq!((again.status, &again.json()["field"]), (409, &json!("email")), "{}", again.body);
     assert_eq!(other.is().await, Value::Null);
     assert_eq!(other.signs_in("correct horse").await.status, 200, "the first one's password is the account's");
 }
@@ -184,7 +180,7 @@ async fn a_wrong_password_and_an_unknown_address_get_the_same_answer() {
     let unregistered = json!({"email": "bob@example.org", "password": "battery staple"});
     let unknown = Browser::new(&stage).calls(Method::POST, SESSION, Some(unregistered)).await;
     let comparable = |answer: &Answer| {
-        let mut body = body(answer);
+        let mut body = answer.json();
         body.as_object_mut().expect("a problem").remove("request_id");
         (answer.status, body)
     };
@@ -207,7 +203,7 @@ async fn an_invalid_address_or_password_is_refused_with_the_name_of_the_field() 
     ] {
         for path in ["/api/v1/accounts", SESSION] {
             let answer = browser.calls(Method::POST, path, Some(given.clone())).await;
-            assert_eq!((answer.status, &body(&answer)["field"]), (status, &json!(field)), "{}", answer.body);
+            assert_eq!((answer.status, &answer.json()["field"]), (status, &json!(field)), "{}", answer.body);
             assert!(!answer.body.contains("correct horse"), "{}", answer.body);
         }
     }
@@ -270,7 +266,7 @@ async fn accounts_work_with_one_replica_down_and_are_undecided_with_two() {
     let bob = json!({"email": "bob@example.org", "password": "correct horse"});
     for (path, given) in [("/api/v1/accounts", bob.clone()), (SESSION, bob.clone()), (SESSION, ada("correct horse"))] {
         let answer = other.calls(Method::POST, path, Some(given)).await;
-        assert_eq!((answer.status, &body(&answer)["definite"]), (503, &json!(true)), "{path}: {}", answer.body);
+        assert_eq!((answer.status, &answer.json()["definite"]), (503, &json!(true)), "{path}: {}", answer.body);
     }
     for name in ["cartB", "cartC"] {
         stage.world.set_mood(name, ReplicaBehaviour::Well);
@@ -372,7 +368,7 @@ async fn an_order_with_a_lost_answer_is_made_once_even_if_its_buyer_signs_in_mea
         stage.until(name, "ready").await;
     }
     let found = home.calls(Method::POST, checkout, None).await;
-    assert_eq!((found.status, &body(&found)["lines"][0]["item"]), (201, &json!(1)), "{}", found.body);
+    assert_eq!((found.status, &found.json()["lines"][0]["item"]), (201, &json!(1)), "{}", found.body);
     assert_eq!((home.cart().await, phone.cart().await), ([(3, 1)].into(), [(3, 1)].into()));
     assert_eq!(phone.calls(Method::POST, checkout, None).await.status, 201);
     assert_eq!((stage.world.orders(), stage.world.sold(1), stage.world.sold(3)), (2, 2, 1));
@@ -417,7 +413,7 @@ async fn a_merged_cart_may_exceed_the_maximum_and_is_shown() {
     phone.signs_in("correct horse").await;
     assert_eq!(phone.cart().await, [(1, 180)].into());
     let more = phone.calls(Method::POST, "/api/v1/cart/items", Some(json!({"item": 1}))).await;
-    assert_eq!((more.status, &body(&more)["field"]), (409, &json!("quantity")), "{}", more.body);
+    assert_eq!((more.status, &more.json()["field"]), (409, &json!("quantity")), "{}", more.body);
     let less = phone.calls(Method::PUT, "/api/v1/cart/items/1", Some(json!({"quantity": 3}))).await;
     assert_eq!(less.status, 200, "{}", less.body);
     assert_eq!(home.cart().await, [(1, 3)].into());

@@ -7,13 +7,9 @@ use serde_json::{Value, json};
 
 const FIRST: &str = "How to get a good grade in 677 in 20 minutes a day.";
 
-fn body(answer: &Answer) -> Value {
-    serde_json::from_str(&answer.body).unwrap_or_else(|error| panic!("{error}: {}", answer.body))
-}
-
 /// Returns the status and the message of an error in the classic format.
 fn refused(answer: &Answer) -> (u16, String) {
-    let problem = body(answer);
+    let problem = answer.json();
     assert_eq!((&problem["status"], &problem["validation_code"]), (&json!("Failed"), &json!(answer.status)));
     (answer.status, problem["message"].as_str().expect("a message").to_owned())
 }
@@ -27,13 +23,13 @@ impl Browser<'_> {
     async fn is_created(&mut self, email: &str) -> String {
         let made = self.calls(Method::POST, "/createuser", Some(json!({"email": email}))).await;
         assert_eq!(made.status, 201, "{}", made.body);
-        body(&made)["user"]["userid"].as_str().expect("an id").to_owned()
+        made.json()["user"]["userid"].as_str().expect("an id").to_owned()
     }
 
     async fn lists(&mut self, user: &str) -> Value {
         let answer = self.calls(Method::POST, "/api/list_all", Some(json!({"userid": user}))).await;
         assert_eq!(answer.status, 200, "{}", answer.body);
-        body(&answer)
+        answer.json()
     }
 }
 
@@ -44,7 +40,7 @@ async fn a_user_adds_books_to_a_cart_by_title_and_removes_them_one_by_one() {
     let id = ada.is_created("ada@example.org").await;
     for user in [id.as_str(), "ada@example.org"] {
         let answer = ada.calls(Method::POST, "/api/insert", Some(item(user, FIRST))).await;
-        assert_eq!((answer.status, &body(&answer)["status"]), (200, &json!("Success")), "{}", answer.body);
+        assert_eq!((answer.status, &answer.json()["status"]), (200, &json!("Success")), "{}", answer.body);
     }
     ada.calls(Method::POST, "/api/insert", Some(item(&id, "rpcs FOR dummies."))).await;
     let expected = json!({"response": [
@@ -58,7 +54,7 @@ async fn a_user_adds_books_to_a_cart_by_title_and_removes_them_one_by_one() {
     }
     assert_eq!(ada.lists(&id).await["response"].as_array().map(Vec::len), Some(1));
     let cart = ada.calls(Method::GET, "/api/v1/cart", None).await;
-    assert_eq!(body(&cart)["lines"][0]["item"], 2, "it is the cart of the other API as well: {}", cart.body);
+    assert_eq!(cart.json()["lines"][0]["item"], 2, "it is the cart of the other API as well: {}", cart.body);
 }
 
 #[actix_web::test]
@@ -91,13 +87,13 @@ async fn adding_to_a_cart_keeps_its_books_and_returns_its_versions() {
     let id = ada.is_created("ada@example.org").await;
     let add = |cart: Value| Some(json!({"email": "ada@example.org", "cart": cart}));
     let first = ada.calls(Method::POST, "/addtocart", add(json!({FIRST: 2}))).await;
-    let (first, second) = (body(&first), ada.calls(Method::POST, "/addtocart", add(json!({FIRST: 1}))).await);
-    let second = body(&second);
+    let (first, second) = (first.json(), ada.calls(Method::POST, "/addtocart", add(json!({FIRST: 1}))).await);
+    let second = second.json();
     assert_eq!((&first["user"]["cart"][FIRST], &second["user"]["cart"][FIRST]), (&json!(2), &json!(3)));
     assert_eq!((&second["user"]["userid"], &second["validation_code"]), (&json!(id), &json!(200)));
     assert!(first["user"]["context"] != second["user"]["context"]);
     let shown = ada.calls(Method::GET, "/user?email=ada@example.org", None).await;
-    assert_eq!(body(&shown)["user"], second["user"]);
+    assert_eq!(shown.json()["user"], second["user"]);
 }
 
 #[actix_web::test]
@@ -133,7 +129,7 @@ async fn an_address_or_a_userid_gives_no_access_to_a_cart() {
     assert_eq!(refused(&Stage::send(request.json(&json!({"userid": id}))).await).0, 401);
     let request = stage.request(Method::POST, "/api/list_all").bearer_auth(stage.secrets.token.expose());
     let answer = Stage::send(request.json(&json!({"userid": "ada@example.org"}))).await;
-    assert_eq!((answer.status, body(&answer), answer.cookie().as_str()), (200, before, ""), "the operator may");
+    assert_eq!((answer.status, answer.json(), answer.cookie().as_str()), (200, before, ""), "the operator may");
 }
 
 #[actix_web::test]
@@ -159,14 +155,14 @@ async fn a_user_without_a_password_can_not_sign_in_until_one_is_set() {
 #[actix_web::test]
 async fn products_are_paged_by_title_with_quantity_and_version() {
     let stage = Stage::open().await;
-    let all = body(&stage.get("/productslist").await);
+    let all = stage.get("/productslist").await.json();
     assert_eq!(all["products"].as_array().map(Vec::len), Some(5));
     assert_eq!(all["products"][0], FIRST);
     let part = stage.get("/productslist?limit=2").await;
     let next = part.header("link").split(['<', '>']).nth(1).expect("a link").to_owned();
-    assert_eq!(body(&stage.get(&next).await)["products"][0], all["products"][2]);
+    assert_eq!(stage.get(&next).await.json()["products"][0], all["products"][2]);
     let one = stage.get("/product?name=Nothing%20left").await;
-    let one = body(&one);
+    let one = one.json();
     assert_eq!((&one["product"]["name"], &one["product"]["quantity"]), (&json!("Nothing left"), &json!(0)));
     assert_eq!(one["product"]["version"].as_object().map(serde_json::Map::len), Some(1));
     assert_eq!(refused(&stage.get("/product?name=No%20such%20book").await).0, 404);

@@ -2,6 +2,7 @@
 
 use crate::browser::Browser;
 use crate::fakes::ReplicaBehaviour;
+use crate::list_pages::to_read;
 use crate::stage::{Answer, Stage};
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -107,12 +108,6 @@ async fn a_session_from_before_a_new_password_sees_no_orders_of_the_account() {
     assert_eq!(owner.calls(Method::PUT, "/api/v1/session/password", Some(given)).await.status, 200);
     assert_eq!(owner.numbers("").await.0, [196]);
     assert_eq!(Browser::with_cookie(&stage, &stolen).numbers("").await.0, [] as [u64; 0]);
-}
-
-/// Returns the path of the read-only link on this page.
-fn to_read(page: &Answer) -> String {
-    let link = page.body.split("<a href=\"/lists/").find(|part| part.find('"') == Some(64)).expect("a link to read");
-    format!("/lists/{}", &link[..64])
 }
 
 #[actix_web::test]

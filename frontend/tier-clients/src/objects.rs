@@ -189,18 +189,12 @@ impl Objects {
     }
 
     /// Returns the object of this key, or `None` if no available replica has it. Repairs replicas whose copies differ.
-    ///
-    /// # Errors
-    /// [`ObjectsError`] if no replica answers.
     pub async fn read(&self, key: &Key) -> Result<Option<Object>, ObjectsError> {
         Ok(self.see(key).await?.object)
     }
 
     /// Like [`read`](Self::read), and reports whether a quorum answered. For decisions that an outdated copy must not
     /// influence.
-    ///
-    /// # Errors
-    /// [`ObjectsError`] if no replica answers.
     pub async fn see(&self, key: &Key) -> Result<Seen, ObjectsError> {
         let Found { value, quorum, .. } = self.found(key).await?;
         Ok(Seen { object: value.map(|Copy(object)| object), quorum })
@@ -216,9 +210,6 @@ impl Objects {
     }
 
     /// Changes the object of this key. `empty` creates it if it does not exist.
-    ///
-    /// # Errors
-    /// The error of `edit`, or [`ObjectsError`].
     pub async fn change<E: From<ObjectsError>>(
         &self,
         key: &Key,

@@ -7,8 +7,7 @@ use super::{
 use reqwest::Method;
 use serde_json::Value;
 use std::fs;
-use std::path::Path;
-use tests::commands::done;
+use tests::commands::{copy_files, done};
 use tests::desk::at_desk;
 use tests::{Answer, Cluster, Crowd, wait_until};
 
@@ -157,18 +156,6 @@ async fn backup_and_orders_restore_lost_catalogs_without_overselling() {
     shop.conserves(&stocked).await;
     shop.closes().await;
     passes_its_checks(&shop).await;
-}
-
-fn copy_files(from: &Path, to: &Path) {
-    fs::create_dir_all(to).expect("a directory can be made");
-    for entry in fs::read_dir(from).expect("the directory can be read") {
-        let entry = entry.expect("an entry");
-        // The directory is the search index, which the catalog rebuilds from its data.
-        if entry.path().is_dir() {
-            continue;
-        }
-        fs::copy(entry.path(), to.join(entry.file_name())).expect("a file can be copied");
-    }
 }
 
 #[tokio::test]

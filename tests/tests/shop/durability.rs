@@ -4,8 +4,8 @@ use cluster::Tier;
 use futures::future::join_all;
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::Path;
 use std::time::Duration;
+use tests::commands::copy_files;
 use tests::{Bought, Cluster, Crowd, seed};
 
 const AGREEMENT: Duration = Duration::from_secs(10);
@@ -240,18 +240,6 @@ async fn room_that_is_no_number_is_refused_with_status_two_and_named() {
         let refused = shop.command("catalog", &["serve", "--name", "catalogA", "--most-data-mib", wrong]).await;
         let stderr = String::from_utf8_lossy(&refused.stderr);
         assert!(refused.status.code() == Some(2) && stderr.contains("--most-data-mib"), "{stderr}");
-    }
-}
-
-fn copy_files(from: &Path, to: &Path) {
-    fs::create_dir_all(to).expect("a directory can be made");
-    for entry in fs::read_dir(from).expect("the directory can be read") {
-        let entry = entry.expect("an entry");
-        // The directory is the search index, which the catalog rebuilds from its data.
-        if entry.path().is_dir() {
-            continue;
-        }
-        fs::copy(entry.path(), to.join(entry.file_name())).expect("a file can be copied");
     }
 }
 

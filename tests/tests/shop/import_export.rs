@@ -4,6 +4,7 @@ use domain::Money;
 use std::fs;
 use std::process::Output;
 use std::time::Duration;
+use tests::commands::output_text;
 use tests::desk::at_desk;
 use tests::{Cluster, seed, wait_until};
 
@@ -44,10 +45,6 @@ fn rows(text: &str) -> Vec<Vec<String>> {
         .collect();
     rows.sort_by_key(|row| row[0].parse::<u32>().expect("an id"));
     rows
-}
-
-fn output_text(output: &Output) -> String {
-    format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
 }
 
 async fn import(shop: &Cluster, csv: &str, more: &[&str]) -> Output {

@@ -226,7 +226,7 @@ impl ListEditor<'_> {
         let lines = shop.buying.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
         let settings = shop.settings.current();
         let amounts = settings.pricing.quote(None, &lines, settings.today(), &shop.currency);
-        Some(self.desk.texts.money(amounts.total_cents(), &shop.currency))
+        Some(self.desk.money(amounts.total_cents()))
     }
 
     pub(super) async fn book(&self, item: Option<ItemId>) -> Option<Arc<Book>> {

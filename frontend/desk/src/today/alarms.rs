@@ -144,8 +144,7 @@ async fn other_price_alarm(desk: &Desk, supplier: &Supplier) -> Option<Alarm> {
     let open: Vec<&ItemState> = books.values().map(|book| book.state()).filter(is_open).collect();
     let book = open.first()?;
     let words = desk.texts.supplier_lists();
-    let [own, listed] =
-        [book.cost.value, prices[&book.id]].map(|price| desk.texts.money(price.cents().into(), &shop.currency));
+    let [own, listed] = [book.cost.value, prices[&book.id]].map(|price| desk.money(price.cents().into()));
     let others = open.len() - 1 + prices.len().saturating_sub(MAX_COMPARED);
     let first = words.other_price(book.full_title(), own, &supplier.name, listed);
     let text = if others == 0 { first } else { format!("{first} {}", words.more_prices(others as u64)) };

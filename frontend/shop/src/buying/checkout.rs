@@ -301,17 +301,11 @@ impl Checkout {
     }
 
     /// Returns whether this purchase already has an order.
-    ///
-    /// # Errors
-    /// [`PurchaseError::Unreachable`] if no order replica answers.
     pub async fn has_order(&self, purchase: &KeyedPurchase) -> Result<bool, PurchaseError> {
         Ok(self.order_of_key(&purchase.buyer, &purchase.key).await?.is_some())
     }
 
     /// Returns the order that this key has made, if any.
-    ///
-    /// # Errors
-    /// [`PurchaseError::Unreachable`] if no order replica answers.
     pub async fn order_of_key(
         &self,
         buyer: &Buyer,
@@ -321,9 +315,6 @@ impl Checkout {
     }
 
     /// Returns the result of an earlier purchase of this basket with this key, without sending it again.
-    ///
-    /// # Errors
-    /// [`PurchaseError::Unreachable`] if no order replica answers.
     pub async fn earlier_purchase(
         &self,
         buyer: &Buyer,

@@ -229,9 +229,6 @@ impl Accounts {
 
     /// Returns whether a session is valid. A guest's always is; a member's is until they sign out or the account's password
     /// changes. The last valid session of an account is remembered for `SESSION_CACHE_TTL`.
-    ///
-    /// # Errors
-    /// [`ObjectsError`] if no quorum answers.
     pub async fn session_is_valid(&self, member: Option<&Member>) -> Result<bool, ObjectsError> {
         let Some(member) = member else { return Ok(true) };
         if self.valid_sessions.get(&member.name) == Some(*member) {

@@ -4,8 +4,7 @@ use super::{Replica, World, json};
 use actix_web::web::{Data, Json, Path, ServiceConfig};
 use actix_web::{HttpResponse, web};
 use crdt::{Content, Object};
-use serve::input::extractor_config_sized;
-use serve::{ErrorStyle, Insider};
+use serve::{ErrorStyle, Insider, extractor_config};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::Ordering::SeqCst;
 use wire::cart::{Key, KeyPage, Layout, Layouts, Merge, Merged, ReadReply, ReadRequest};
@@ -19,7 +18,7 @@ pub(crate) fn cart(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfi
     move |config| {
         config
             .app_data(Data::new(Replica { name: name.clone(), world: world.clone() }))
-            .configure(extractor_config_sized(ErrorStyle::Problem, 16 << 20))
+            .configure(extractor_config(ErrorStyle::Problem, 16 << 20))
             .route("/internal/objects/read", web::post().to(read))
             .route("/internal/objects/merge", web::post().to(merge))
             .route("/internal/kinds/{kind}", web::get().to(of_kind));

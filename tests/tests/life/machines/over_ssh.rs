@@ -1,6 +1,7 @@
 //! Machines that are started over SSH: reboots, failures, commands for their replicas, and the loss of the first machine.
 
 use super::{CUSTOMERS, Shop, THREE, four_machines};
+use crate::shop_backups::names_in;
 use std::fs::{self, Permissions};
 use std::io::{BufRead as _, BufReader};
 use std::os::unix::fs::PermissionsExt as _;
@@ -37,7 +38,7 @@ impl Shop {
 
     /// The shop's directory on a machine that is started over SSH.
     fn directory(&self, machine: u8) -> PathBuf {
-        files_in(&self.home(machine).join(".local/share/bookend")).pop().expect("a shop")
+        names_in(&self.home(machine).join(".local/share/bookend")).pop().expect("a shop")
     }
 
     /// Runs a command on the first machine, checks its exit status, and returns what it printed.
@@ -68,7 +69,7 @@ impl Shop {
 
     /// The commands that the cron and the systemd of a machine would run at boot.
     fn boot_commands(&self, machine: u8) -> Vec<String> {
-        let units = files_in(&self.home(machine).join("enabled"));
+        let units = names_in(&self.home(machine).join("enabled"));
         let mut texts: Vec<String> = units.iter().map(|unit| fs::read_to_string(unit).expect("a unit")).collect();
         texts.push(self.read(machine, "crontab"));
         let commands = texts.iter().flat_map(|text| text.lines());
@@ -103,10 +104,6 @@ impl Shop {
             (_, output) => Err(output),
         });
     }
-}
-
-fn files_in(directory: &Path) -> Vec<PathBuf> {
-    fs::read_dir(directory).into_iter().flatten().map(|entry| entry.expect("an entry").path()).collect()
 }
 
 fn mode_of(file: &Path) -> u32 {
@@ -161,7 +158,7 @@ fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespa
 
     shop.exits(0, &["down"]);
     assert_eq!(shop.read(3, "crontab"), OWN_CRONTAB);
-    assert_eq!(files_in(&shop.home(2).join(".config/systemd/user")), Vec::<PathBuf>::new());
+    assert_eq!(names_in(&shop.home(2).join(".config/systemd/user")), Vec::<PathBuf>::new());
     for (machine, command) in &commands {
         assert_eq!(shop.boot_commands(*machine), [""; 0]);
         assert!(!shop.boot(*machine, command).wait().expect("it ends").success(), "a forgotten entry starts nothing");
@@ -209,7 +206,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
         assert!(restored.status.success(), "{}", output_text(&restored));
     }
     assert_has(&shop.exits(1, &["cart", "backup", "--name", "cartC", directory]), &["cartC.db already exists"]);
-    let left = files_in(&shop.directory(3).join("data"));
+    let left = names_in(&shop.directory(3).join("data"));
     assert!(!left.iter().any(|file| file.to_string_lossy().contains("/backup-")), "{left:?}");
     assert_has(&shop.exits(0, &["logs", "cartC"]), &["\"timestamp\""]);
 
@@ -227,7 +224,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
     ] {
         assert_has(&shop.exits(1, command), &["ended without running the command (This account is not available.)"]);
     }
-    assert_eq!(files_in(&other), Vec::<PathBuf>::new());
+    assert_eq!(names_in(&other), Vec::<PathBuf>::new());
     shop.write(3, "login.sh", "");
 
     let env_cfg = shop.folder.path().join("env.cfg");

@@ -1,5 +1,6 @@
 //! Model checking of gift cards and single-use codes. Every story must hold, and every omitted rule must be missed.
 
+use crate::broken_properties;
 use proof::balances::properties::{CANCELLED_RETURNED, NO_EXCESS_REFUND, NO_NEW_MONEY, ONE_DISCOUNT, SPENT_ONCE};
 use proof::balances::{Action, MAX_STATES, Model, Rule, Scenario, Story};
 use proof::checker::{Explored, Limits, explore_balance};
@@ -15,12 +16,6 @@ fn run_checker(scenario: Scenario, until: Option<&'static str>) -> Explored<Acti
         println!("broken: {property}, by\n{}", Model::new(scenario).trace(steps));
     }
     explored
-}
-
-fn broken_properties(explored: &Explored<Action>) -> Vec<&'static str> {
-    let mut names: Vec<_> = explored.breaches.iter().map(|(name, _)| *name).collect();
-    names.sort_unstable();
-    names
 }
 
 fn assert_holds(story: Story) {

@@ -7,3 +7,9 @@ mod merges;
 mod payments;
 mod simulate;
 mod traces;
+
+fn broken_properties<Action>(explored: &proof::checker::Explored<Action>) -> Vec<&'static str> {
+    let mut names: Vec<_> = explored.breaches.iter().map(|(name, _)| *name).collect();
+    names.sort_unstable();
+    names
+}

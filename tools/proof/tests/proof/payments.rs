@@ -1,6 +1,7 @@
 //! Model checking of online payment. Every story must hold, every omitted rule must be missed, and the known limits must
 //! break only what the manual says.
 
+use crate::broken_properties;
 use proof::checker::{Explored, Limits, explore_payment};
 use proof::payments::properties::{
     CANCELLED_CLOSED, EVEN, LAPSED_UNPAID, MOVED_COPY_PAID_ONCE, NO_EXCESS_REFUND, ONE_CHARGE, PACKED_PAID, PAID_ONCE,
@@ -18,12 +19,6 @@ fn run_checker(scenario: Scenario, until: Option<&'static str>) -> Explored<Acti
         println!("broken: {property}, by\n{}", Model::new(scenario).trace(steps));
     }
     explored
-}
-
-fn broken_properties(explored: &Explored<Action>) -> Vec<&'static str> {
-    let mut names: Vec<_> = explored.breaches.iter().map(|(name, _)| *name).collect();
-    names.sort_unstable();
-    names
 }
 
 /// Checks all states. `expected` is sorted.

@@ -76,9 +76,6 @@ pub fn all(shop: &Shop) -> Vec<StaffAccount> {
 }
 
 /// Returns the account with this name and password. The caller limits the rate of guesses.
-///
-/// # Errors
-/// [`AccountError`] if the accounts or the password can't be checked now.
 pub async fn verify(shop: &Shop, name: &OperatorName, password: &str) -> Result<Option<StaffAccount>, AccountError> {
     let Ok(password) = Password::try_from(password.to_owned()) else { return Ok(None) };
     let account = shop.settings.load_confirmed().await?.get(&ACCOUNT, &key(name));

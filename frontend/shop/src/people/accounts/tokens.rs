@@ -75,9 +75,6 @@ pub fn all(shop: &Shop) -> Vec<ApiToken> {
 }
 
 /// Creates a token, and returns its secret.
-///
-/// # Errors
-/// If the cart tier can't store it.
 pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &OperatorName) -> Result<String, Problem> {
     let secret = format!("{PREFIX}{}{}", Uuid::new_v4().simple(), Uuid::new_v4().simple());
     let token = ApiToken { id: Uuid::new_v4(), name, role, created_ms: clock::now_ms(), created_by: by.clone() };
@@ -93,9 +90,6 @@ pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &Opera
 }
 
 /// Revokes a token, if it exists.
-///
-/// # Errors
-/// If the cart tier can't store the change.
 pub async fn revoke(shop: &Shop, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
     let remove = |edit: &mut Edit| {
         let (key, _) = edit.all(&TOKEN).into_iter().find(|(_, token)| token.id == id)?;
