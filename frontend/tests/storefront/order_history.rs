@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::fakes::ReplicaBehaviour;
 use crate::list_pages::to_read;
-use crate::stage::{Answer, Stage};
+use crate::stage::Stage;
 use reqwest::Method;
 use serde_json::{Value, json};
 

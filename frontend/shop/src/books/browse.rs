@@ -126,17 +126,11 @@ impl Browse {
     }
 
     /// Returns the numbers of the ranges of `size` ids that contain a book.
-    ///
-    /// # Errors
-    /// 503 if no catalog answers.
     pub async fn id_ranges(&self, size: u32) -> Result<Vec<u32>, Problem> {
         Ok(self.0.catalogs.id_ranges(size).await?)
     }
 
     /// Returns the ids in a range whose books stand for their title.
-    ///
-    /// # Errors
-    /// 503 if no catalog answers.
     pub async fn ids(&self, from: u64, below: u64) -> Result<Vec<ItemId>, Problem> {
         Ok(self.0.catalogs.ids(from, below).await?)
     }

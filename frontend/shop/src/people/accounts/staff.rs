@@ -28,9 +28,7 @@ pub enum Role {
 
 #[derive(Serialize, Deserialize)]
 pub struct StaffAccount {
-    /// The name with which the person signs in.
     pub name: OperatorName,
-    /// What the person may do.
     pub role: Role,
     /// New with every change, which ends the account's sessions.
     pub version: Uuid,

@@ -39,11 +39,9 @@ pub struct ApiToken {
     pub id: Uuid,
     /// What it is for, such as `Till`.
     pub name: OperatorName,
-    /// What it may do.
     pub role: TokenRole,
     /// When it was created, in Unix milliseconds.
     pub created_ms: u64,
-    /// The administrator who created it.
     pub created_by: OperatorName,
 }
 
