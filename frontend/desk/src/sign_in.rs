@@ -170,7 +170,7 @@ pub(crate) async fn sign_in(shop: Data<Shop>, request: HttpRequest, Form(form): 
         Err(error) => return Ok(refuse(StatusCode::UNPROCESSABLE_ENTITY, error)),
     };
     let session = match authenticate(&shop, &request, &who, &form.token).await {
-        Err(problem) if problem.kind == ProblemKind::CartReplicasUnavailable => {
+        Err(problem) if problem.kind == ProblemKind::AccountsUnavailable => {
             return Ok(refuse(StatusCode::SERVICE_UNAVAILABLE, FormError::new("", texts.desk_access().only_token())));
         }
         result => result?,
