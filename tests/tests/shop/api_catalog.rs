@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
-use tests::{Answer, Cluster, assert_has, seed};
+use tests::{Answer, Cluster, assert_has, seed, wait_until};
 
 const WRITTEN: &str = r#"{"item":{},"message":{},"status":"Success","validation_code":201}"#;
 const NO_BOOK: u32 = 9_999_999;
@@ -39,8 +39,12 @@ async fn an_operator_changes_price_and_stock_on_either_replica() {
     let operator = shop.operator();
     let shown = async |item: u32| {
         shop.wait_for_agreement(Duration::from_secs(5)).await;
-        let item = shop.customer().looks_up(item).await.expect("it is there");
-        (serde_json::to_string(&item.cost).expect("a number"), item.count)
+        let stored = shop.shelf("catalogA").await.expect("listed").swap_remove(item as usize - 1);
+        // A catalog pushes to the frontend's cache at most every 50 ms, and after it has answered.
+        let is_shown = async || shop.customer().looks_up(item).await.is_ok_and(|cached| cached == stored);
+        wait_until(Duration::from_secs(1), "the push", async || is_shown().await.then_some(()).ok_or("old".into()))
+            .await;
+        (serde_json::to_string(&stored.cost).expect("a number"), stored.count)
     };
     for (catalog, change) in [("catalogA", json!({"count": 7, "cost": 12.5})), ("catalogB", json!({"delta": -2}))] {
         operator.puts(catalog, 1, &change).await.is(201, WRITTEN);

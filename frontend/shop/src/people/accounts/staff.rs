@@ -91,7 +91,6 @@ pub async fn verify(shop: &Shop, name: &OperatorName, password: &str) -> Result<
 pub enum StaffError {
     /// The shop would have no administrator left.
     LastAdministrator,
-    /// The cart tier can't store the change.
     Store(Problem),
 }
 

@@ -40,7 +40,6 @@ pub struct ApiToken {
     /// What it is for, such as `Till`.
     pub name: OperatorName,
     pub role: TokenRole,
-    /// When it was created, in Unix milliseconds.
     pub created_ms: u64,
     pub created_by: OperatorName,
 }
