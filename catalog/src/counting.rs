@@ -8,13 +8,18 @@
 //! 2. This module reads all journals, and compares the count with the units for sale plus the units of unpacked orders
 //!    (`catalog/src/store/tables/unpacked.rs`). A sale does not change that sum, so the shop can keep selling during a count.
 //! 3. `stock::Shelf::book_count` records the difference, only once for each form or file.
+//!
+//! The copies of a limited edition can be *promised*: customers order them, but the shelf has none, and no order is released. The first
+//! delivery replaces them all, as does a count that finds any. If five were promised and three come, the two latest orders lose their
+//! copies as in any count. A second box is then an ordinary delivery, which goes to those orders.
 
 use crate::handover::Duty;
 use crate::seller::Seller;
 use crate::store::UnpackedOrders;
+use domain::calendar::Zone;
 use domain::note::Note;
 use domain::waiting::{WaitingAction, WaitingRequest};
-use domain::{Cause, IdempotencyKey, ItemId, Problem, shortfall};
+use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, Problem, ProblemKind, shortfall};
 use futures::future::try_join_all;
 use replica::ReadError;
 use std::collections::BTreeMap;
@@ -23,6 +28,7 @@ use stock::UnpackedLine;
 use stock::command::Command;
 use tokio::sync::Mutex;
 use wire::count::{BookCount, BookedCount, BookedQuery, CountOutcome, CountRequest, ShelfStock};
+use wire::item::StockAdjustment;
 
 /// Compares counts with the stock, and books the differences. Cheap to clone.
 #[derive(Clone)]
@@ -68,14 +74,14 @@ impl Counting {
         let _turn = self.turn.lock().await;
         self.seller.read_all_journals(force).await?;
 
-        let references = books.iter().map(|(item, count)| reference(&key, *item, count.counted)).collect();
+        let references = books.iter().map(|(item, count)| count_reference(&key, *item, *count)).collect();
         let used = self.seller.peers.store.used_references(references).await?;
         let shelves = self.shelves(books.keys().copied().collect()).await?;
 
         let mut outcomes = BTreeMap::new();
         let mut commands = BTreeMap::new();
         for (item, count) in books {
-            let reference = reference(&key, item, count.counted);
+            let reference = count_reference(&key, item, count);
             let outcome = match shelves.get(&item) {
                 None => CountOutcome::Failed(Box::new(shortfall::no_such_item(item))),
                 Some(_) if used.contains(&reference) => CountOutcome::Repeated,
@@ -84,7 +90,8 @@ impl Counting {
             if let CountOutcome::Booked(booked) = outcome {
                 // First, because a repetition stops at the reference of the command.
                 self.record_losses(item, booked.missing(), &cause, duty).await?;
-                let command = Command::BookCount { item, difference: booked.difference(), reference };
+                let is_promised = promise_after(count, booked.before);
+                let command = Command::BookCount { item, difference: booked.difference(), is_promised, reference };
                 commands.insert(item, command.caused(cause.clone()));
             }
             outcomes.insert(item, outcome);
@@ -93,6 +100,41 @@ impl Counting {
         outcomes.extend(failures.into_iter().map(|(item, problem)| (item, CountOutcome::Failed(Box::new(problem)))));
         self.record_shortages(&outcomes, &cause).await;
         Ok(outcomes)
+    }
+
+    /// Adds or removes copies, once for each reference.
+    pub(crate) async fn adjust(&self, adjustment: StockAdjustment, duty: &Duty<'_>) -> Result<(), Problem> {
+        let StockAdjustment { item, delta, reference, is_restock, by } = adjustment;
+        let cause = Cause { by, way: ChangeKind::Edit };
+        if !is_restock && self.ends_promise(item, delta).await? {
+            return self.receive_promised(item, delta.unsigned_abs(), reference, &cause, duty).await;
+        }
+        self.seller.adjust(item, delta, reference, &cause).await
+    }
+
+    /// Whether this change of stock is the delivery of promised copies.
+    pub(crate) async fn ends_promise(&self, item: ItemId, delta: i64) -> Result<bool, ReadError> {
+        let today = Zone::UTC.day(serve::clock::now_ms());
+        Ok(delta > 0 && self.seller.peers.store.book(item).await?.is_some_and(|book| book.state.is_promised(today)))
+    }
+
+    async fn receive_promised(&self, item: ItemId, delivered: u64, reference: String, cause: &Cause, duty: &Duty<'_>) -> Result<(), Problem> {
+        let _turn = self.turn.lock().await;
+        self.seller.read_all_journals(false).await?;
+        let is_repeated = !self.seller.peers.store.used_references([reference.clone()].into()).await?.is_empty();
+        let stock = self.shelves(vec![item]).await?.remove(&item).filter(|stock| stock.is_promised && !is_repeated);
+        let Some(before) = stock else {
+            return self.seller.adjust(item, delivered.cast_signed(), reference, cause).await;
+        };
+        let missing = BookedCount { counted: delivered, before }.missing();
+        self.record_losses(item, missing, cause, duty).await?;
+        let command = Command::ReceivePromised { item, promised: before.total() - missing, delivered, reference };
+        self.seller.adjust_one(item, command.caused(cause.clone())).await.map_err(|problem| match problem.kind {
+            ProblemKind::NotEnough => {
+                Problem::definite(503, ProblemKind::Busy, "A customer has just ordered this book. Send the delivery again.")
+            }
+            _ => problem,
+        })
     }
 
     /// Takes the `missing` copies of a book away from the orders that hold them, so that no customer is told of them.
@@ -137,7 +179,20 @@ fn compare(count: BookCount, stock: ShelfStock) -> CountOutcome {
     if count.expected.is_some_and(|expected| expected != stock.copies()) {
         return CountOutcome::Outdated;
     }
-    CountOutcome::Booked(BookedCount { counted: count.counted, before: stock })
+    // An empty shelf says nothing about copies that have yet to come.
+    let is_as_expected = stock.is_promised && count.counted == 0 && !count.is_promise;
+    let before = if is_as_expected { ShelfStock::default() } else { stock };
+    CountOutcome::Booked(BookedCount { counted: count.counted, before })
+}
+
+/// Whether the copies are promised after a count, if the count decides that.
+fn promise_after(count: BookCount, before: ShelfStock) -> Option<bool> {
+    (count.is_promise || before.is_promised).then_some(count.is_promise)
+}
+
+/// A promise has the reference of any other change with its key, because it may be the undoing of a delivery.
+fn count_reference(key: &IdempotencyKey, item: ItemId, count: BookCount) -> String {
+    if count.is_promise { format!("key-{key}") } else { reference(key, item, count.counted) }
 }
 
 fn reference(key: &IdempotencyKey, item: ItemId, counted: u64) -> String {

@@ -207,7 +207,7 @@ impl Seller {
         }
     }
 
-    async fn adjust_one(&self, item: ItemId, command: Command) -> Result<(), Problem> {
+    pub(crate) async fn adjust_one(&self, item: ItemId, command: Command) -> Result<(), Problem> {
         self.adjust_all(BTreeMap::from([(item, command)])).await.remove(&item).map_or(Ok(()), Err)
     }
 

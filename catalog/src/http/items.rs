@@ -204,7 +204,7 @@ async fn take_stock(app: &AppState, take: TakeStock) -> Result<(), Problem> {
 const HOME_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(4);
 
 /// Forwards an adjustment with a key to the book's home, which notices repetitions. Without a key it can't be repeated safely
-/// and runs here, even if the home is down.
+/// and runs here, even if the home is down. Only the home replaces promised copies.
 async fn adjust(
     app: &AppState,
     item: ItemId,
@@ -212,13 +212,15 @@ async fn adjust(
     key: Option<IdempotencyKey>,
     by: &OperatorName,
 ) -> Result<(), Problem> {
-    let Some(key) = key else {
-        return app.seller.adjust(item, delta, format!("delta-{}", uuid::Uuid::new_v4()), &edited(by)).await;
+    let reference = match key {
+        Some(key) => format!("key-{key}"),
+        None if app.counting.ends_promise(item, delta).await? => format!("delta-{}", uuid::Uuid::new_v4()),
+        None => return app.seller.adjust(item, delta, format!("delta-{}", uuid::Uuid::new_v4()), &edited(by)).await,
     };
     let home = app.peers.home_of(item);
-    let adjust = StockAdjustment { item, delta, reference: format!("key-{key}"), by: by.clone() };
-    if let Ok(_duty) = app.peers.begin_duty(home.name.as_str()).await {
-        return app.seller.adjust(item, delta, adjust.reference, &edited(by)).await;
+    let adjust = StockAdjustment { item, delta, reference, is_restock: false, by: by.clone() };
+    if let Ok(duty) = app.peers.begin_duty(home.name.as_str()).await {
+        return app.counting.adjust(adjust, &duty).await;
     }
     let answer = app.peers.router.call(home, |to| post(app, to, paths::ADJUST_STOCK, &adjust)).await;
     answer.map(drop).map_err(|error| problem_from_home(&error, &home.name))
@@ -258,10 +260,9 @@ pub(super) async fn adjust_here(
     home: input::Query<Home>,
     adjust: input::Json<StockAdjustment>,
 ) -> Result<HttpResponse, Refusal> {
-    let StockAdjustment { item, delta, reference, by } = adjust.into_inner();
-    within("delta", delta.unsigned_abs()).map_err(Refusal)?;
-    let _duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
-    app.seller.adjust(item, delta, reference, &edited(&by)).await.map_err(Refusal)?;
+    within("delta", adjust.0.delta.unsigned_abs()).map_err(Refusal)?;
+    let duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
+    app.counting.adjust(adjust.into_inner(), &duty).await.map_err(Refusal)?;
     Ok(HttpResponse::NoContent().finish())
 }
 

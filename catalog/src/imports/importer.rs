@@ -304,7 +304,7 @@ impl Importer {
         for books in Vec::from_iter(counted).chunks(count::MAX_BOOKS) {
             let request = CountRequest {
                 key: key.clone(),
-                books: books.iter().map(|&(item, counted)| (item, BookCount { counted, expected: None })).collect(),
+                books: books.iter().map(|&(item, counted)| (item, BookCount::new(counted, None))).collect(),
                 force: false,
                 cause: Cause { by: self.by.clone(), way: ChangeKind::Import },
             };

@@ -71,6 +71,7 @@ impl FiledBook {
             sale: None,
             unfixed_price: None,
             stock_only: None,
+            promised: None,
             ..Fields::from_state(state)
         };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }

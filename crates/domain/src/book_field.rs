@@ -79,6 +79,8 @@ macro_rules! with_book_fields {
             unfixed_price: bool => UnfixedPrice,
             /// Whether it sells from its stock alone, also before its first day of sale.
             stock_only: bool => StockOnly,
+            /// Whether its copies have yet to come. Ask [`ItemState::is_promised`](crate::ItemState::is_promised).
+            promised: bool => Promised,
         }
     };
 }
@@ -139,6 +141,7 @@ pub enum BookField {
     Promotion,
     UnfixedPrice,
     StockOnly,
+    Promised,
 }
 
 impl BookField {
@@ -178,6 +181,7 @@ impl BookField {
             Self::Promotion => "sale_price",
             Self::UnfixedPrice => "unfixed_price",
             Self::StockOnly => "stock_only",
+            Self::Promised => "promised",
         }
     }
 
@@ -217,7 +221,8 @@ impl BookField {
             | Self::OnSale
             | Self::Promotion
             | Self::UnfixedPrice
-            | Self::StockOnly => None,
+            | Self::StockOnly
+            | Self::Promised => None,
         }
     }
 }

@@ -141,9 +141,21 @@ impl ItemState {
         self.is_new() && !self.is_archived() && !self.stock_only.value
     }
 
-    /// The first day of sale of a book whose copies customers can preorder, but no further ones.
-    pub fn limited_preorder_day(&self, today: Date) -> Option<Date> {
-        self.embargo(today).filter(|_| self.stock_only.value && !self.is_archived())
+    /// Whether its copies exist only on paper, because the publisher has promised them. `catalog/src/counting.rs` ends that.
+    ///
+    /// Version 0.6 recorded nothing, and treated every limited edition so until its first day of sale.
+    pub fn is_promised(&self, today: Date) -> bool {
+        if self.promised.is_unset() { self.stock_only.value && self.embargo(today).is_some() } else { self.promised.value }
+    }
+
+    /// Whether its copies must not leave the shop today, because they are too early or not here.
+    pub fn is_held_back(&self, today: Date) -> bool {
+        self.embargo(today).is_some() || self.is_promised(today)
+    }
+
+    /// Whether customers can preorder its copies, but no further ones.
+    pub fn is_limited_preorder(&self, today: Date) -> bool {
+        self.is_held_back(today) && self.stock_only.value && !self.is_archived()
     }
 
     /// The number by which staff tell it from other books: the ISBN of a new book, or else its own number.

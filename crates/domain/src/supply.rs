@@ -8,6 +8,9 @@ use crate::{ItemState, Money, Published};
 /// The `supply` of a book that is no longer available.
 pub const NO_SUPPLIER: &str = "none";
 
+/// Follows the key of a delivery in the reference that records that this delivery has replaced promised copies.
+pub const END_OF_PROMISE: &str = "-promised";
+
 /// What a supplier says about a book, the best answer first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Availability {
@@ -115,8 +118,8 @@ pub enum Supply {
 
 impl Supply {
     pub fn new(book: &ItemState, source: Option<Source<'_>>, now: &ZonedDateTime) -> Self {
-        if let Some(day) = book.limited_preorder_day(now.date()).filter(|_| book.count() > 0) {
-            return Self::Orderable(Expectation::OnSale(day));
+        if book.is_limited_preorder(now.date()) && book.count() > 0 {
+            return Self::Orderable(book.embargo(now.date()).map_or(Expectation::NoDate, Expectation::OnSale));
         }
         if !book.can_be_reordered() {
             return Self::Unknown;

@@ -1,7 +1,8 @@
 //! Changes other than sales: deliveries, losses, stock-takes, new books, and a book's fields, such as its price.
 
 use crate::{Fields, Op, Shelf};
-use domain::{ItemId, range};
+use domain::calendar::Zone;
+use domain::{ItemId, ItemState, range};
 
 /// The effect of an adjustment, by its reference, so that a repeated request changes nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,6 +72,27 @@ impl Shelf {
         }
     }
 
+    /// Replaces the `promised` units of a book by the `delivered` ones, once for each `reference`. Unlike a count, this fails if
+    /// orders have taken too many units meanwhile.
+    pub fn receive_promised(
+        &self,
+        item: ItemId,
+        (promised, delivered): (u64, u64),
+        reference: &str,
+    ) -> Result<Adjusted, AdjustError> {
+        // An ordinary delivery, so that a repetition is noticed when the book is no longer promised.
+        let Adjusted::Now(mut ops) = self.adjust(item, delivered.cast_signed(), reference)? else {
+            return Ok(Adjusted::Before);
+        };
+        let held = self.book(item).map_or(0, |book| book.units_of(self.me));
+        if let missing @ 1.. = promised.saturating_sub(held + delivered) {
+            return Err(AdjustError::Short { item, held, missing });
+        }
+        let reference = format!("{reference}{}", domain::supply::END_OF_PROMISE);
+        ops.push(Op::Burn { item, n: promised, reference, provenance: None });
+        Ok(Adjusted::Now(ops))
+    }
+
     /// Sets the number of units for sale to `count`. The replica has to know all journals.
     ///
     /// Repeated, it changes nothing. `reference` has to be new.
@@ -102,8 +124,18 @@ impl Shelf {
         if fields == Fields::default() {
             return Ok(Adjusted::Now(Vec::new()));
         }
+        if fields.promised.is_none() && begins_promise(&book.state, &fields, now_ms) {
+            fields.promised = Some(true);
+        }
         // Other replicas refuse a stamp beyond the range. At its end, the larger actor wins.
         let hlc = now_ms.max(book.state.latest().saturating_add(1)).min(range::MAX);
         Ok(Adjusted::Now(vec![Op::Set { item, hlc, fields, provenance: None }]))
     }
+}
+
+/// Whether a change leaves a limited edition before its first day of sale, and nothing says that its copies have come. Recording
+/// that keeps them promised beyond that day.
+fn begins_promise(book: &ItemState, fields: &Fields, now_ms: u64) -> bool {
+    let is_early = fields.on_sale.unwrap_or(book.on_sale.value).is_some_and(|day| Zone::UTC.day(now_ms) < day);
+    book.promised.is_unset() && fields.stock_only.unwrap_or(book.stock_only.value) && is_early
 }

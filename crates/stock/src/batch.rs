@@ -185,6 +185,24 @@ impl Batch {
         Reply::Adjusted(self.write_all(entry_writer, adjusted))
     }
 
+    /// Like [`Self::change_stock`], and records with a new change whether the book's copies are promised.
+    fn change_promise(
+        &mut self,
+        item: ItemId,
+        promised: Option<bool>,
+        entry_writer: &mut EntryWriter<Op>,
+        change: impl Fn(&Shelf) -> Result<Adjusted, AdjustError>,
+    ) -> Reply {
+        let now_ms = self.now_ms;
+        self.change_stock(entry_writer, |shelf| {
+            let Adjusted::Now(mut ops) = change(shelf)? else { return Ok(Adjusted::Before) };
+            if let Adjusted::Now(set) = shelf.set(item, &Fields { promised, ..Fields::default() }, now_ms)? {
+                ops.extend(set);
+            }
+            Ok(Adjusted::Now(ops))
+        })
+    }
+
     /// Answers a peer's request for units. Units of a stopped catalog are not used for rebalancing, because it would ask for
     /// them again.
     fn give(&mut self, request: &TransferRequest, entry_writer: &mut EntryWriter<Op>) -> TransferAnswer {
@@ -357,8 +375,11 @@ impl Machine for Batch {
             Command::Adjust { item, delta, reference } => {
                 self.change_stock(entry_writer, |shelf| shelf.adjust(item, delta, &reference))
             }
-            Command::BookCount { item, difference, reference } => {
-                self.change_stock(entry_writer, |shelf| shelf.book_count(item, difference, &reference))
+            Command::BookCount { item, difference, is_promised, reference } => {
+                self.change_promise(item, is_promised, entry_writer, |shelf| shelf.book_count(item, difference, &reference))
+            }
+            Command::ReceivePromised { item, promised, delivered, reference } => {
+                self.change_promise(item, Some(false), entry_writer, |shelf| shelf.receive_promised(item, (promised, delivered), &reference))
             }
             Command::TakeStock { item, count, reference } => {
                 self.change_stock(entry_writer, |shelf| shelf.take_stock(item, count, &reference))

@@ -37,9 +37,13 @@ pub enum Command {
         item: ItemId,
         /// The number of copies that were found; negative for missing ones.
         difference: i64,
+        /// Whether the copies are promised afterwards, if the count changes that.
+        is_promised: Option<bool>,
         /// The reference of the count.
         reference: String,
     },
+    /// Replace promised units by delivered ones, once for each reference.
+    ReceivePromised { item: ItemId, promised: u64, delivered: u64, reference: String },
     /// Set the number of units for sale.
     TakeStock {
         item: ItemId,
@@ -215,8 +219,8 @@ pub enum Reply {
     Sold(Result<CommittedSale, NotSold>),
     /// To [`Command::Give`].
     Given(TransferAnswer),
-    /// To [`Command::Adjust`], [`Command::BookCount`], [`Command::TakeStock`], [`Command::Set`], [`Command::Cover`],
-    /// [`Command::Keep`], [`Command::Settle`] and [`Command::Note`].
+    /// To [`Command::Adjust`], [`Command::BookCount`], [`Command::ReceivePromised`], [`Command::TakeStock`],
+    /// [`Command::Set`], [`Command::Cover`], [`Command::Keep`], [`Command::Settle`] and [`Command::Note`].
     Adjusted(Result<(), AdjustError>),
     /// To [`Command::Advance`]: the valid sale of the order, with all its steps.
     Advanced(Result<RecordedSale, AdvanceError>),

@@ -135,6 +135,10 @@ impl Fields {
         if book.cost.is_unset() {
             fields.cost = self.cost;
         }
+        // So is the first word on a promise, which until then follows from other fields.
+        if book.promised.is_unset() {
+            fields.promised = self.promised;
+        }
         fields
     }
 
@@ -149,6 +153,7 @@ impl Fields {
             condition: self.condition.map(|_| book.condition.value),
             unfixed_price: self.unfixed_price.map(|_| book.unfixed_price.value),
             stock_only: self.stock_only.map(|_| book.stock_only.value),
+            promised: self.promised.map(|_| book.promised.value),
             ..former
         }
     }

@@ -19,7 +19,7 @@
 //! journal.
 
 use crate::{Account, Op, Shelf};
-use domain::calendar::{Date, Zone};
+use domain::calendar::Zone;
 use domain::customer::{SoldBook, Terms};
 use domain::sale::{Basket, Line, Purchase, QuoteLine, Refused, Sale, SaleRef, SoldLine};
 use domain::tax::Taxes;
@@ -156,14 +156,6 @@ impl Shelf {
         lines.collect()
     }
 
-    /// Returns the book's first day of sale, if that is still to come. A line that waits for its book is exempt, and so is
-    /// one that a till has sold already.
-    fn embargo(&self, purchase: &Purchase, line: Line, now_ms: u64) -> Option<Date> {
-        let waits = purchase.terms.as_ref().is_some_and(|terms| terms.expects(line.item));
-        let book = self.book(line.item).filter(|_| !waits && purchase.sold_ms.is_none())?;
-        book.state.embargo(purchase.day.unwrap_or_else(|| Zone::UTC.day(now_ms)))
-    }
-
     /// Returns the lines for which this replica owns too few units.
     fn missing(&self, purchase: &Purchase) -> Vec<Missing> {
         let lines = purchase.basket.lines().iter().map(|line| {
@@ -176,14 +168,17 @@ impl Shelf {
     /// Returns the lines that all catalogs together can't supply, as far as this replica knows. An archived book counts
     /// as unknown, and copies that earlier orders are waiting for are not for sale.
     fn shortfalls(&self, purchase: &Purchase, now_ms: u64) -> Vec<Shortfall> {
+        let today = purchase.day.unwrap_or_else(|| Zone::UTC.day(now_ms));
         let short = |line: &Line| {
             let book = self.book(line.item).filter(|book| is_offered(book, purchase));
             let left = book.map(|book| book.accounts.values().map(Account::units).sum::<u64>());
-            let on_sale = self.embargo(purchase, *line, now_ms);
-            let left =
-                left.map(
-                    |left| if on_sale.is_some() { 0 } else { left.saturating_sub(purchase.reserved_units(line.item)) },
-                );
+            // A line that waits for its book may be early, and so may one that a till has sold already.
+            let may_be_early =
+                purchase.sold_ms.is_some() || purchase.terms.as_ref().is_some_and(|terms| terms.expects(line.item));
+            let held_back = book.map(|book| &book.state).filter(|book| !may_be_early && book.is_held_back(today));
+            let on_sale = held_back.and_then(|book| book.embargo(today));
+            let reserved = if held_back.is_some() { u64::MAX } else { purchase.reserved_units(line.item) };
+            let left = left.map(|left| left.saturating_sub(reserved));
             let shortfall = Shortfall { item: line.item, requested: line.quantity, left, on_sale };
             left.is_none_or(|left| left < self.claimed_units(purchase, *line)).then_some(shortfall)
         };

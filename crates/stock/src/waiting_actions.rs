@@ -137,7 +137,7 @@ impl Service<'_> {
     fn release(&self, day: Date, cents: u64, pay_by_ms: Option<u64>) -> Vec<Op> {
         let Self { shelf, sale, order, shown, at_ms } = *self;
         let is_here = |line: SoldLine| shelf.present_units(sale, line, shown) == line.quantity.units();
-        let is_on_sale = |line: SoldLine| shelf.book(line.item).is_some_and(|book| book.state.embargo(day).is_none());
+        let is_on_sale = |line: SoldLine| shelf.book(line.item).is_some_and(|book| !book.state.is_held_back(day));
         if !self.is_waiting() || !shelf.open_lines(sale).all(|line| is_here(line) && is_on_sale(line)) {
             return Vec::new();
         }

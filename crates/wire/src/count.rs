@@ -14,11 +14,25 @@ pub struct ShelfStock {
     pub for_sale: u64,
     /// The copies of orders that are not packed yet.
     pub ordered: u64,
+    /// Whether all of these copies have yet to come.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_promised: bool,
 }
 
 impl ShelfStock {
+    /// The copies that are in the shop.
     pub const fn copies(self) -> u64 {
+        if self.is_promised { 0 } else { self.total() }
+    }
+
+    /// The copies, whether they are in the shop or promised.
+    pub const fn total(self) -> u64 {
         self.for_sale.saturating_add(self.ordered)
+    }
+
+    /// The number of copies, if they are promised.
+    pub const fn promised(self) -> Option<u64> {
+        if self.is_promised { Some(self.total()) } else { None }
     }
 }
 
@@ -43,6 +57,15 @@ pub struct BookCount {
     pub counted: u64,
     /// The copies that should have been there when the count began, if known.
     pub expected: Option<u64>,
+    /// Whether the number is what the publisher has promised, and the shelf has none.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_promise: bool,
+}
+
+impl BookCount {
+    pub const fn new(counted: u64, expected: Option<u64>) -> Self {
+        Self { counted, expected, is_promise: false }
+    }
 }
 
 /// The outcome of the count of one book.

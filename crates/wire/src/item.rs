@@ -32,6 +32,9 @@ pub struct StockAdjustment {
     pub delta: i64,
     /// The name by which a repetition is detected.
     pub reference: String,
+    /// Whether added copies were returned or found. Unlike a delivery, they don't replace promised ones.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_restock: bool,
     #[serde(default)]
     pub by: OperatorName,
 }

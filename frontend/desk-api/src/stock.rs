@@ -50,7 +50,7 @@ pub(crate) struct StockCount {
     #[serde(deserialize_with = "whole")]
     #[schema(maximum = 9999)]
     counted: u32,
-    /// `available` plus `reserved` when the count began. If that has changed since, nothing is saved.
+    /// `available` plus `reserved` when the count began, or 0 if the book `is_promised`. If that has changed since, nothing is saved.
     #[serde(default, deserialize_with = "whole_or_null")]
     #[schema(maximum = 4_294_967_295_u32)]
     expected: Option<u32>,
@@ -84,7 +84,7 @@ async fn count(
         return Err(Problem::invalid("counted", format!("counted must be from 0 to {MAX_COPIES}.")).into());
     }
     let book = load(&shop, &item).await?;
-    let count = BookCount { counted: counted.into(), expected: expected.map(u64::from) };
+    let count = BookCount::new(counted.into(), expected.map(u64::from));
     match shop.stock.inventory.count_shelf(book.id, count, key(&request, &by)?, false, &by).await? {
         CountOutcome::Booked(_) | CountOutcome::Repeated => respond_with(&shop, book).await,
         CountOutcome::Outdated => {

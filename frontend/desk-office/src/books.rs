@@ -31,6 +31,7 @@ const MAX_UNITS: i64 = 1_000_000;
 
 #[derive(Template)]
 #[template(path = "pages/desk/book.html")]
+#[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
 struct BookPage {
     frame: DeskFrame,
     id: ItemId,
@@ -49,6 +50,10 @@ struct BookPage {
     price_typed: String,
     difference_typed: String,
     count_typed: String,
+    promise_typed: String,
+    is_promised: bool,
+    /// Whether staff can say that its copies have yet to come.
+    is_limited: bool,
     /// The current price, and a new one that the operator has to confirm, in cents.
     cents: u32,
     price_to_confirm: Option<u32>,
@@ -117,6 +122,7 @@ enum ChangedValue {
     Price,
     Count,
     Difference,
+    Promise,
 }
 
 /// A change with a valid value.
@@ -125,18 +131,21 @@ enum Change {
     Price(Money),
     Count(u64),
     Difference(i64),
+    Promise(u64),
 }
 
 impl Change {
     fn read(texts: Texts, currency: &str, what: ChangedValue, value: &str) -> Result<Self, Problem> {
         let value = value.trim();
         let wrong = |message: &str| Problem::invalid("value", message.to_owned());
+        let copies = || match value.parse() {
+            Ok(count @ 0..=MAX_UNITS) => Ok(count.unsigned_abs()),
+            _ => Err(wrong(texts.desk_books().invalid_count())),
+        };
         match what {
             ChangedValue::Price => parse_price(texts, currency, value).map(Self::Price).map_err(wrong),
-            ChangedValue::Count => match value.parse() {
-                Ok(count @ 0..=MAX_UNITS) => Ok(Self::Count(count.unsigned_abs())),
-                _ => Err(wrong(texts.desk_books().invalid_count())),
-            },
+            ChangedValue::Count => copies().map(Self::Count),
+            ChangedValue::Promise => copies().map(Self::Promise),
             ChangedValue::Difference => match value.parse() {
                 Ok(difference) if difference != 0 && (-MAX_UNITS..=MAX_UNITS).contains(&difference) => {
                     Ok(Self::Difference(difference))
@@ -161,6 +170,8 @@ fn done(texts: Texts, query: &BookQuery) -> Option<Notice> {
     let text = match query.done.as_deref()? {
         "price" => texts.desk_books().price_set(),
         "count" => return Some(count_notice(texts, query.counted?, query.ordered?)),
+        "promise" if query.counted < query.ordered => return Some(Notice::refusal(texts.desk_waiting().promise_too_small())),
+        "promise" => texts.desk().saved(),
         "counted-before" => texts.desk_books().counted_before(),
         "difference" => texts.desk_books().stock_changed(),
         "received-and-back" => texts.desk_books().received_and_back(),
@@ -245,21 +256,28 @@ async fn apply(desk: &Desk, id: ItemId, change: Change, form: &BookChangeForm) -
             Ok(if is_back { "received-and-back" } else { "difference" }.into())
         }
         Change::Count(counted) => {
-            let count = BookCount { counted, expected: form.expected };
-            match inventory.count_shelf(id, count, key?, form.force.is_some(), by).await? {
-                CountOutcome::Booked(booked) => {
-                    // Copies that the count has found may have gone to waiting orders.
-                    let now = if booked.difference() > 0 { inventory.shelf_stock(id).await } else { None };
-                    let ordered = now.map_or(booked.before.ordered, |stock| stock.ordered.min(counted));
-                    Ok(format!("count&counted={counted}&ordered={ordered}"))
-                }
-                CountOutcome::Repeated => Ok("counted-before".into()),
-                CountOutcome::Outdated => {
-                    Err(Problem::definite(409, ProblemKind::CountOutdated, desk.texts.desk_books().count_outdated()))
-                }
-                CountOutcome::Failed(problem) => Err(*problem),
-            }
+            let count = BookCount::new(counted, form.expected);
+            describe_count(desk, id, "count", inventory.count_shelf(id, count, key?, form.force.is_some(), by).await?).await
         }
+        Change::Promise(copies) => {
+            describe_count(desk, id, "promise", inventory.promise(id, copies, form.expected, key?, by).await?).await
+        }
+    }
+}
+
+async fn describe_count(desk: &Desk, id: ItemId, name: &str, outcome: CountOutcome) -> Result<String, Problem> {
+    match outcome {
+        CountOutcome::Booked(booked) => {
+            // Copies that the count has found may have gone to waiting orders.
+            let now = if booked.difference() > 0 { desk.shop.stock.inventory.shelf_stock(id).await } else { None };
+            let ordered = now.map_or(booked.before.ordered, |stock| stock.ordered.min(booked.counted));
+            Ok(format!("{name}&counted={}&ordered={ordered}", booked.counted))
+        }
+        CountOutcome::Repeated => Ok("counted-before".into()),
+        CountOutcome::Outdated => {
+            Err(Problem::definite(409, ProblemKind::CountOutdated, desk.texts.desk_books().count_outdated()))
+        }
+        CountOutcome::Failed(problem) => Err(*problem),
     }
 }
 
@@ -302,6 +320,9 @@ async fn render(
             missing_rate: missing_rate(&shop.settings.current(), texts, &state.tax_class.value),
             difference_typed: sent(ChangedValue::Difference).unwrap_or_default(),
             count_typed: sent(ChangedValue::Count).unwrap_or_default(),
+            promise_typed: sent(ChangedValue::Promise).unwrap_or_default(),
+            is_promised: shelf.is_some_and(|shelf| shelf.is_promised),
+is_limited: state.stock_only.value,
             count: shelf.map_or_else(|| state.count(), |shelf| shelf.for_sale),
             shelf,
             cover: cover_href(&found.value),

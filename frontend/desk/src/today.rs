@@ -86,6 +86,10 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         let link = Some(Link::new(crate::scan::unrecognised::PATH, texts.desk_scan().show_aside()));
         alarms.push(Alarm { text: texts.desk_scan().listed_unrecognised(copies), link });
     }
+    for book in work.iter().flat_map(|work| &work.late_editions) {
+        let link = Some(Link::new(format!("/desk/books/{}", book.id()), texts.desk_scan().open_book()));
+        alarms.push(Alarm { text: texts.desk_waiting().promise_overdue(&book.state().title.value), link });
+    }
     let till = till.map(|state| crate::till::Status::new(&desk, &state)).unwrap_or_default();
     let words = texts.desk_till();
     if till.is_unfinished {

@@ -28,6 +28,7 @@ impl Texts {
             BookField::Promotion => self.desk_discounts().sale_price(),
             BookField::UnfixedPrice => self.desk_discounts().unfixed_price(),
             BookField::StockOnly => self.desk_discounts().stock_only(),
+            BookField::Promised => self.desk_waiting().still_to_come(),
             BookField::Price => words.price(),
             BookField::Units => words.units(),
             BookField::Topic => words.topic(),

@@ -46,7 +46,7 @@ impl StockWords {
     pub fn from_book(book: &ItemState, supply: Supply, today: Date) -> Self {
         match (supply, book.embargo(today)) {
             _ if book.is_archived() => Self::Archived,
-            (_, None) if book.count() > 0 => Self::from_units(book.count()),
+            _ if book.count() > 0 && !book.is_held_back(today) => Self::from_units(book.count()),
             (Supply::Orderable(expectation), _) => Self::Orderable(expectation),
             (_, Some(_)) if book.stock_only.value => Self::SoldOut,
             (_, Some(day)) => Self::Embargoed(day),

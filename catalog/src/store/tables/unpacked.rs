@@ -4,6 +4,7 @@
 //! sales when it is used.
 
 use super::{books, ledger};
+use domain::calendar::Zone;
 use domain::{ItemId, OrderId};
 use journal::ActorId;
 use sql::{Data, all, only, parsed, signed};
@@ -40,8 +41,13 @@ impl UnpackedOrders {
             items.iter().filter_map(|item| self.by_book.get(item)).flatten().copied().collect();
         let lines = unpacked_lines(data, &Vec::from_iter(orders))?;
         let existing = books::books(data, items)?.into_iter().filter(stock::Book::exists);
-        let mut shelves: BTreeMap<ItemId, ShelfStock> =
-            existing.map(|book| (book.state.id, ShelfStock { for_sale: book.total(), ordered: 0 })).collect();
+        let today = Zone::UTC.day(serve::clock::now_ms());
+        let without_orders = |book: &stock::Book| ShelfStock {
+            for_sale: book.total(),
+            ordered: 0,
+            is_promised: book.state.is_promised(today),
+        };
+        let mut shelves: BTreeMap<ItemId, ShelfStock> = existing.map(|book| (book.state.id, without_orders(&book))).collect();
         // An order never becomes unpacked again, so only the remaining ones stay in the index.
         for item in shelves.keys() {
             self.by_book.remove(item);

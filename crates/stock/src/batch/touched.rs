@@ -26,6 +26,7 @@ impl Touched {
             Command::Give(request) => drop(self.items.insert(request.item)),
             Command::Adjust { item, reference, .. }
             | Command::BookCount { item, reference, .. }
+            | Command::ReceivePromised { item, reference, .. }
             | Command::TakeStock { item, reference, .. } => {
                 self.items.insert(*item);
                 self.references.insert(reference.clone());

@@ -30,6 +30,8 @@ pub(crate) struct DeskBook {
     available: u64,
     /// The copies of orders that are not packed yet. They are still on the shelf, in addition to the available ones.
     reserved: u64,
+    /// Whether the available and reserved copies have yet to come. The next delivery replaces them.
+    is_promised: bool,
     /// Whether it is hidden from customers.
     is_archived: bool,
 }
@@ -214,6 +216,7 @@ impl DeskBook {
             sale,
             available: stock.for_sale,
             reserved: stock.ordered,
+            is_promised: stock.is_promised,
             is_archived: book.is_archived(),
         }
     }
@@ -225,7 +228,7 @@ impl DeskBook {
         Self {
             price_cents: 875,
             current_price_cents: 875,
-            ..Self::new(&book, ShelfStock { for_sale: 2, ordered: 1 }, &Zone::UTC)
+            ..Self::new(&book, ShelfStock { for_sale: 2, ordered: 1, is_promised: false }, &Zone::UTC)
         }
     }
 }

@@ -102,7 +102,7 @@ pub(crate) fn field_line(
             BookField::Promotion => value.parse::<Promotion>().ok().map(|sale| {
                 format!("{} ({})", texts.money(sale.price.cents().into(), currency), texts.days(sale.days(zone)))
             }),
-            BookField::StockOnly | BookField::UnfixedPrice => value.parse().ok().map(|is_set| {
+            BookField::StockOnly | BookField::UnfixedPrice | BookField::Promised => value.parse().ok().map(|is_set| {
                 if is_set { texts.desk_discounts().yes() } else { texts.desk_discounts().no() }.to_owned()
             }),
             BookField::Format => value.parse().ok().map(|format| texts.format_name(format).to_owned()),

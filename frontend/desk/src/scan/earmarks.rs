@@ -3,6 +3,7 @@
 //! A copy gets its order when it joins the list, and the list's text keeps that. Deciding it again later could book a repeated
 //! list twice: once for the order, and once for the shelf.
 
+use session::Seen;
 use super::ListEditor;
 use super::line::{Article, ScanLine};
 use super::list::Mode;
@@ -39,7 +40,12 @@ impl ListEditor<'_> {
         for line in self.list.lines.iter_mut().rev() {
             let Some(item) = line.item() else { continue };
             let new = line.copies.saturating_sub(earlier.get(&item).copied().unwrap_or(0)).min(line.for_shelf());
-            if new == 0 {
+            // Promised copies have their orders already.
+            let is_promised = async || {
+                let book = self.desk.shop.books.browse.book(item, &Seen::default()).await;
+                book.is_ok_and(|book| book.value.state().is_promised(self.desk.settings().today()))
+            };
+            if new == 0 || is_promised().await {
                 continue;
             }
             let Ok(queue) = self.desk.shop.order_reader.queue(Some(item)).await else { break };

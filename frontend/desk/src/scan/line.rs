@@ -43,6 +43,7 @@ pub(super) struct ScanLine {
     pub(super) article: Article,
     pub(super) copies: u32,
     /// For a sale, the copies for sale that the page showed. For a count, the expected copies at the first scan.
+    /// For the delivery of promised copies, their number.
     pub(super) stock: Option<u64>,
     /// For a customer's order, whether all copies have to come first.
     pub(super) waits: bool,

@@ -90,7 +90,7 @@ pub(super) struct ScanList {
 
 /// Whether a customer can wait for so many copies of a book that the shop can't sell today.
 pub(super) fn can_wait(book: &ItemState, copies: u64, today: Date) -> bool {
-    book.can_be_reordered() || book.limited_preorder_day(today).is_some() && copies <= book.count()
+    book.can_be_reordered() || book.is_limited_preorder(today) && copies <= book.count()
 }
 
 impl ScanList {

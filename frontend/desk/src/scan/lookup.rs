@@ -116,7 +116,11 @@ impl ListEditor<'_> {
     /// Returns the `stock` of a new line; `None` if the shop does not have the book.
     async fn stock_of(&self, item: ItemId) -> Result<Option<u64>, Problem> {
         let standing = self.desk.shop.buying.counter.shelves(&[item]).await?.remove(&item);
-        Ok(standing.map(|standing| if self.list.mode.is_count() { standing.copies() } else { standing.for_sale }))
+        Ok(standing.map(|standing| match self.list.mode {
+            Mode::Count => standing.copies(),
+            Mode::Receive => standing.promised().unwrap_or(standing.for_sale),
+            Mode::HandOver | Mode::Phone => standing.for_sale,
+        }))
     }
 
     async fn add_book(&mut self, item: ItemId, added: u32) -> Result<(), Problem> {
@@ -144,7 +148,7 @@ impl ListEditor<'_> {
         !(self.list.mode == Mode::Phone && super::list::can_wait(book.state(), copies, today))
             && (lacks_copies
                 || book.state().is_archived()
-                || self.desk.shop.books.sourcing.embargo(book.state()).is_some())
+                || book.state().is_held_back(today))
     }
 
     /// Offers the books with these words, and returns whether there are any.

@@ -30,7 +30,10 @@ impl ListEditor<'_> {
                 let books = shop.books.browse.books_by_id(items).await?;
                 let new: Vec<ItemState> =
                     books.iter().map(|book| book.state().clone()).filter(ItemState::is_new).collect();
-                Ok(match offers::new_book(&new) {
+                // A signed edition has the ISBN of the ordinary one.
+                let today = self.desk.settings().today();
+                let is_ambiguous = new.len() > 1 && new.iter().any(|book| book.is_promised(today) && !book.is_archived());
+                Ok(match offers::new_book(&new).filter(|_| !is_ambiguous) {
                     Some(book) => Meaning::Book(book.id),
                     None if new.is_empty() => Meaning::OnlyUsed,
                     None => Meaning::Choice(new),
@@ -57,13 +60,17 @@ impl ListEditor<'_> {
 
     /// Whether a copy of a known title is not chosen yet. A count would miss it, and a sale would leave it in stock.
     pub(super) async fn has_open_choice(&self) -> bool {
-        if self.list.is_sent || self.list.mode == Mode::Receive {
+        if self.list.is_sent {
             return false;
         }
         for line in self.list.lines.iter().filter(|line| line.copies > 0) {
-            if let Article::Unknown(code) = &line.article
-                && matches!(self.desk.shop.books.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)) | Err(_))
-            {
+            let Article::Unknown(code) = &line.article else { continue };
+            let is_open = if self.list.mode == Mode::Receive {
+                matches!(self.meaning(code).await, Ok(Meaning::Choice(_)))
+            } else {
+                matches!(self.desk.shop.books.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)) | Err(_))
+            };
+            if is_open {
                 return true;
             }
         }
@@ -102,10 +109,15 @@ impl ListEditor<'_> {
     pub(super) fn choice_row(&self, books: &[ItemState], mut row: Row) -> Row {
         let texts = self.desk.texts;
         let words = texts.used_books();
+        let is_promised = |book: &ItemState| book.is_promised(self.desk.settings().today());
         let button = |book: &ItemState| {
             let price = self.desk.money(book.price_at(serve::clock::now_ms()).cents().into());
             let mut parts = vec![texts.condition(book.condition.value), &price, &book.sku.value, book.shelf()];
             parts.retain(|part| !part.is_empty());
+            if is_promised(book) {
+                let label = texts.desk_waiting().all_promised(row.copies, &book.title.value);
+                return Button { value: format!("choose {} {} {}", book.id, row.copies, row.article), label };
+            }
             Button { value: format!("choose {} 1 {}", book.id, row.article), label: parts.join(" · ") }
         };
         let all_new = offers::new_book(books).filter(|_| row.copies > 1).map(|book| Button {

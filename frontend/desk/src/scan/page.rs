@@ -251,7 +251,7 @@ impl ListEditor<'_> {
         let for_sale = |((item, shelf), book): ((&ItemId, &ShelfStock), Option<Arc<Book>>)| {
             (
                 *item,
-                if book.is_some_and(|book| book.state().is_archived() || sourcing.embargo(book.state()).is_some()) {
+                if book.is_some_and(|book| book.state().is_archived() || sourcing.is_held_back(book.state())) {
                     0
                 } else {
                     shelf.for_sale

@@ -114,6 +114,9 @@ impl ListEditor<'_> {
             _ if !line.earmarks.is_empty() => self.earmarked_row(item, line, row).await,
             _ if line.waits => self.awaited_row(book, row),
             (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row).await,
+            (Mode::HandOver | Mode::Receive | Mode::Count, Some(standing)) if standing.is_promised => {
+                self.promised_row(standing, row)
+            }
             (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, standing, row).await,
             (Mode::Receive, Some(standing)) => {
                 Row { stock: texts.desk_scan().stock_after(standing.for_sale + u64::from(line.copies)), ..row }
@@ -138,6 +141,23 @@ impl ListEditor<'_> {
         Row { stock: texts.desk_waiting().to_be_ordered().into(), remark, ..row }
     }
 
+    /// The row of a book whose copies are recorded as still to come.
+    fn promised_row(&self, standing: ShelfStock, row: Row) -> Row {
+        let words = self.desk.texts.desk_waiting();
+        let advice = |text| Some(Advice { text, ..Advice::default() });
+        let stock = words.promised(standing.total());
+        let copies = u64::from(row.copies);
+        if self.list.mode.is_sale() {
+            Row { stock, is_marked: true, is_void: true, advice: advice(words.receive_first().into()), ..row }
+        } else if copies == 0 {
+            Row { stock, ..row }
+        } else if copies < standing.ordered {
+            Row { stock, is_marked: true, advice: advice(words.fewer_than_ordered(standing.ordered)), ..row }
+        } else {
+            Row { stock, advice: advice(words.replaces_promise(copies - standing.ordered)), ..row }
+        }
+    }
+
     /// Changes the row of a book that must not be sold before `day`.
     fn early_row(&self, day: Date, row: Row) -> Row {
         let words = self.desk.texts.desk_waiting();
@@ -147,7 +167,10 @@ impl ListEditor<'_> {
             Mode::HandOver => {
                 Row { stock: date, is_marked: true, is_void: true, advice: advice(words.too_early().into()), ..row }
             }
-            Mode::Receive => Row { advice: advice(format!("{date}. {}", words.keep_back())), ..row },
+            Mode::Receive => {
+                let earlier = row.advice.as_ref().map_or("", |advice| &advice.text);
+                Row { advice: advice(format!("{earlier} {date}. {}", words.keep_back()).trim_start().into()), ..row }
+            }
             Mode::Count | Mode::Phone => row,
         }
     }

@@ -36,6 +36,7 @@ impl ListEditor<'_> {
             Ok(copies) => Some(texts.listed_unrecognised(copies)),
             Err(_) => Some(texts.unrecognised_not_listed().into()),
         };
+        let shelves = shop.buying.counter.shelves(&items).await.unwrap_or_default();
         let results = shop.buying.counter.receive_with_earmarks(&self.list.key, &lines, self.desk.who()).await;
         let (mut booked, mut rejected, mut waiting) = (BTreeSet::new(), Vec::new(), 0);
         let mut earmarks = Vec::new();
@@ -52,6 +53,10 @@ impl ListEditor<'_> {
         }
         let mut delivery = ScanList { is_sent: false, ..self.list.clone() };
         delivery.lines.retain(|line| line.item().is_some_and(|item| booked.contains(&item)));
+        let is_short = |item: &ItemId| {
+            shelves.get(item).is_some_and(|stock| stock.is_promised && u64::from(lines[item].for_shelf) < stock.ordered)
+        };
+        let short: Vec<ItemId> = booked.iter().copied().filter(is_short).collect();
         booked.extend(&rejected);
         // Unknown books may have been stored despite an error, so their list keeps its key too.
         self.keep_rest(&booked, waiting + u64::from(aside.is_err()));
@@ -65,7 +70,11 @@ impl ListEditor<'_> {
         if !rejected.is_empty() {
             sentences.push(texts.received_before(self.name_titles(&rejected).await));
         }
+        if !short.is_empty() {
+            sentences.push(self.desk.texts.desk_waiting().short_delivery(self.name_titles(&short).await));
+        }
         self.report = self.summary(texts.received(), sentences, waiting);
+        self.report.is_problem |= !short.is_empty();
         self.report.asides = self.asides(&earmarks).await;
         self.report.is_problem |=
             !rejected.is_empty() || aside.is_err() || earmarks.iter().any(|(_, outcome)| outcome.surplus > 0);
@@ -97,7 +106,8 @@ impl ListEditor<'_> {
         let has_earmarks = delivery.lines.iter().any(|line| !line.earmarks.is_empty());
         delivery.lines.retain(|line| line.for_shelf() > 0);
         let lines = delivery.lines.iter().filter_map(|line| Some((line.item()?, line.for_shelf()))).collect();
-        let results = self.desk.shop.buying.counter.undo_receipt(&delivery.key, &lines, self.desk.who()).await;
+        let promised = delivery.lines.iter().filter_map(|line| line.item().zip(line.stock)).collect();
+        let results = self.desk.shop.buying.counter.undo_receipt(&delivery.key, &lines, &promised, self.desk.who()).await;
         let failed: Vec<ItemId> = results.iter().filter(|(_, result)| result.is_err()).map(|(item, _)| *item).collect();
         if self.list.lines.is_empty() {
             self.list.key = derived_key(&delivery.key, "again");
@@ -126,7 +136,7 @@ impl ListEditor<'_> {
 
     pub(super) async fn book_count(&mut self) {
         let count =
-            |line: &ScanLine| Some((line.item()?, BookCount { counted: line.copies.into(), expected: line.stock }));
+            |line: &ScanLine| Some((line.item()?, BookCount::new(line.copies.into(), line.stock)));
         let counts: BTreeMap<ItemId, BookCount> = self.list.lines.iter().filter_map(count).collect();
         if counts.is_empty() {
             return;

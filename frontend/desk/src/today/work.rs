@@ -8,6 +8,8 @@ use domain::{MINUTE_MS, Problem};
 use order_rules::online_payment::automatic_refund;
 use order_rules::tasks::ToDo;
 use serve::clock;
+use std::sync::Arc;
+use shop::books::browse::Book;
 use shop::order_reader::listing::{Counts, ListedOrder, OrderFilter, Page, Tab};
 use shop::stock::purchasing::lines_by_book;
 use text::Texts;
@@ -27,6 +29,8 @@ pub(super) struct Work {
     /// The lists without a tile that have orders.
     pub(super) others: Vec<WorkList>,
     pub(super) oldest: Vec<WaitingOrder>,
+    /// The limited editions that customers wait for, and that should have come by now.
+    pub(super) late_editions: Vec<Arc<Book>>,
     /// The address of the list of all orders to pack.
     pub(super) to_pack_href: String,
     pub(super) to_pack_count: String,
@@ -76,7 +80,10 @@ impl Work {
             let minutes = minutes_since(listed.order.complete_ms());
             WaitingOrder { row, waited: waited(texts, minutes), is_late: minutes >= LATE_HOURS * 60 }
         });
-        let supply = supply_lists(desk, lists.size(Tab::Waiting) > 0).await;
+        let has_waiting_orders = lists.size(Tab::Waiting) > 0;
+        let queue =
+            if has_waiting_orders { desk.shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
+        let supply = supply_lists(desk, &queue).await;
         Ok(Self {
             tiles: TILES.map(list).into(),
             others: Some(Tab::Waiting)
@@ -87,6 +94,7 @@ impl Work {
                 .chain(supply)
                 .collect(),
             oldest: waiting.collect(),
+            late_editions: desk.shop.stock.purchasing.late_editions(&queue).await,
             to_pack_href: work_lists::href(Tab::ToPack),
             to_pack_count: texts.number(oldest.total),
             has_waiting_mails: has_orders(ToDo::WaitingMail),
@@ -143,11 +151,9 @@ impl Lists<'_> {
 }
 
 /// The books to buy and the delayed ones, as far as there are any.
-async fn supply_lists(desk: &Desk, has_waiting_orders: bool) -> Vec<WorkList> {
+async fn supply_lists(desk: &Desk, queue: &[ListedOrder]) -> Vec<WorkList> {
     let settings = desk.settings();
-    let queue =
-        if has_waiting_orders { desk.shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
-    let late = desk.shop.stock.purchasing.overdue(&lines_by_book(&queue, settings.zone())).await.len();
+    let late = desk.shop.stock.purchasing.overdue(&lines_by_book(queue, settings.zone())).await.len();
     let sizes = [
         (SupplyTab::ToOrder, desk.shop.stock.purchasing.titles_to_order().await.unwrap_or(0)),
         (SupplyTab::Overdue, late),

@@ -119,9 +119,13 @@ impl Sourcing {
         book.embargo(self.settings.current().today())
     }
 
+    pub fn is_held_back(&self, book: &ItemState) -> bool {
+        book.is_held_back(self.settings.current().today())
+    }
+
     /// The copies that can be sold today.
     pub fn copies_for_sale(&self, book: &ItemState) -> u64 {
-        if self.embargo(book).is_some() { 0 } else { book.count() }
+        if self.is_held_back(book) { 0 } else { book.count() }
     }
 
     pub fn stock_words(&self, book: &ItemState) -> StockWords {

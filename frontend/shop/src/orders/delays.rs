@@ -38,7 +38,7 @@ impl OrderService {
             .ok()?;
         let today = self.settings.current().today();
         delays::split_proposal(order, |item| {
-            books.iter().any(|book| book.id() == item && book.state().embargo(today).is_none())
+            books.iter().any(|book| book.id() == item && !book.state().is_held_back(today))
         })
     }
 

@@ -147,6 +147,14 @@ impl Purchasing {
         titles
     }
 
+    /// Returns the books of a queue whose copies are still promised, although their first day of sale has come.
+    pub async fn late_editions(&self, queue: &[ListedOrder]) -> Vec<Arc<Book>> {
+        let today = self.reader.settings.current().today();
+        let items = queue.iter().flat_map(|listed| listed.order.open_lines()).map(|line| line.item);
+        let books = self.reader.browse.known_books(items.collect()).await.unwrap_or_default();
+        books.into_values().filter(|book| book.state().is_promised(today) && book.state().embargo(today).is_none()).collect()
+    }
+
     /// Keeps the storefront from promising a late title for an earlier day.
     pub async fn postpone(&self, item: ItemId, day: Date, by: &OperatorName) -> Result<(), Problem> {
         self.inventory

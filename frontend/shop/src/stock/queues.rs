@@ -181,7 +181,7 @@ impl Queues {
         // The catalog would refuse, at every sweep.
         let books =
             self.browse.known_books(order.open_lines().map(|line| line.item).collect()).await.unwrap_or_default();
-        if books.values().any(|book| book.state().embargo(settings.today()).is_some()) {
+        if books.values().any(|book| book.state().is_held_back(settings.today())) {
             return order;
         }
         if let Err(error) = Box::pin(split_delivery::finish_moves(&self.orders, &order)).await {

@@ -302,7 +302,7 @@ impl Till {
         }
         case.books.facts.take(item, copies);
         let count =
-            BookCount { counted: on_shelf.saturating_sub(copies.into()), expected: Some(on_shelf - u64::from(sold)) };
+            BookCount::new(on_shelf.saturating_sub(copies.into()), Some(on_shelf.saturating_sub(sold.into())));
         if count.expected == Some(count.counted) {
             return Ok(AnswerOutcome::Corrected);
         }

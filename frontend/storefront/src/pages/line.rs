@@ -180,9 +180,10 @@ impl LineWords {
         let before = book.as_ref().and_then(|book| put_in_at_cents.filter(|cents| *cents != book.price_cents));
         let state = lookup.as_ref().map(|found| found.value.state());
         let embargo = state.and_then(|state| shop.books.sourcing.embargo(state));
+        let is_held_back = state.is_some_and(|state| shop.books.sourcing.is_held_back(state));
         let available = book.as_ref().map(|book| book.available);
         let lacks_copies =
-            embargo.is_some() || refused.map_or(available, |short| short.left).is_some_and(|left| left < quantity);
+            is_held_back || refused.map_or(available, |short| short.left).is_some_and(|left| left < quantity);
         let expectation = state
             .filter(|_| may_wait && lacks_copies)
             .and_then(|state| shop.books.sourcing.supply(state).expectation());

@@ -72,10 +72,19 @@ impl Catalogs {
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
         let reference = key.map_or_else(|| format!("delta-{}", uuid::Uuid::new_v4()), key_reference);
-        let adjust = StockAdjustment { item, delta: units, reference, by: by.clone() };
+        self.adjust(&StockAdjustment { item, delta: units, reference, is_restock: false, by: by.clone() }, key.is_none()).await
+    }
+
+    /// Like [`Self::add_units`], for copies that were returned or found.
+    pub async fn restock(&self, item: ItemId, copies: u64, key: &IdempotencyKey, by: &OperatorName) -> Result<ItemState, Problem> {
+        let (delta, reference) = (copies.cast_signed(), key_reference(key));
+        self.adjust(&StockAdjustment { item, delta, reference, is_restock: true, by: by.clone() }, false).await
+    }
+
+    async fn adjust(&self, adjustment: &StockAdjustment, is_for_any_catalog: bool) -> Result<ItemState, Problem> {
         let caller = self.replicas.caller();
-        self.change_at_home(item, key.is_none(), async |to| {
-            caller.post(&to.member, &to.path(paths::ADJUST_STOCK), &adjust, timeouts::RELAYED_REQUEST).await
+        self.change_at_home(adjustment.item, is_for_any_catalog, async |to| {
+            caller.post(&to.member, &to.path(paths::ADJUST_STOCK), adjustment, timeouts::RELAYED_REQUEST).await
         })
         .await
     }

@@ -102,7 +102,7 @@ impl Browse {
     pub async fn just_in(&self, limit: usize, today: Date, seen: &Seen) -> Answer<Vec<Title>> {
         let on_sale = async |books: &[Arc<Book>]| {
             let titles = self.leads(books, seen).await.into_iter();
-            let has_copy = |title: &Title| title.offers().any(|book| book.count() > 0 && book.embargo(today).is_none());
+            let has_copy = |title: &Title| title.offers().any(|book| book.count() > 0 && !book.is_held_back(today));
             titles
                 .filter(|title| title.book.state().is_recommendable())
                 .filter(has_copy)

@@ -2,11 +2,12 @@
 
 use super::Counter;
 use crate::common::derived_key;
+use domain::supply::END_OF_PROMISE;
 use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem, ProblemKind};
 use futures::StreamExt as _;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
-use wire::count::ShelfStock;
+use wire::count::{CountOutcome, ShelfStock};
 
 /// Maximum titles of a delivery.
 pub const MAX_RECEIVED_TITLES: usize = 1_000;
@@ -46,6 +47,11 @@ pub(super) fn part_key(key: &IdempotencyKey, item: ItemId, part: usize) -> Idemp
     derived_key(key, &if part == 0 { format!("receive-{item}") } else { format!("receive-{item}-{part}") })
 }
 
+/// The key that is used once a delivered title has replaced promised copies.
+fn promise_key(key: &IdempotencyKey, item: ItemId) -> IdempotencyKey {
+    format!("{}{END_OF_PROMISE}", part_key(key, item, 0)).parse().expect("a derived key is short")
+}
+
 fn undo_key(key: &IdempotencyKey, item: ItemId) -> IdempotencyKey {
     derived_key(key, &format!("undo-{item}"))
 }
@@ -83,19 +89,35 @@ impl Counter {
         self.add_delivered(key, item, copies, by).await
     }
 
-    /// Takes back the delivery that was received with this key and these lines. A repetition changes nothing.
+    /// Takes back the delivery that was received with this key and these lines. A repetition changes nothing. If the delivery has
+    /// replaced promised copies, the book gets its `promised` number back.
     pub async fn undo_receipt(
         &self,
         key: &IdempotencyKey,
         lines: &BTreeMap<ItemId, u32>,
+        promised: &BTreeMap<ItemId, u64>,
         by: &OperatorName,
-    ) -> BTreeMap<ItemId, Result<ItemState, Problem>> {
+    ) -> BTreeMap<ItemId, Result<(), Problem>> {
         let undo = async |item, copies| {
             // Normally this changes nothing. It ensures that only received copies are removed, whatever a form claims.
-            self.add_delivered(key, item, copies, by).await?;
-            self.inventory.add_units(item, -i64::from(copies), Some(&undo_key(key, item)), by).await
+            let book = self.add_delivered(key, item, copies, by).await?;
+            if !book.promised.is_unset() && self.catalogs.is_any_key_used(&[promise_key(key, item)]).await? {
+                let promised = promised.get(&item).copied().unwrap_or(copies.into());
+                return self.promise_again(key, item, (promised, copies), by).await;
+            }
+            self.inventory.add_units(item, -i64::from(copies), Some(&undo_key(key, item)), by).await.map(drop)
         };
         self.for_each_title(lines, undo).await
+    }
+
+    async fn promise_again(&self, key: &IdempotencyKey, item: ItemId, (promised, delivered): (u64, u32), by: &OperatorName) -> Result<(), Problem> {
+        match self.inventory.promise(item, promised, Some(delivered.into()), undo_key(key, item), by).await? {
+            CountOutcome::Booked(_) | CountOutcome::Repeated => Ok(()),
+            CountOutcome::Outdated => {
+                Err(Problem::definite(409, ProblemKind::CountOutdated, "Copies have come or gone since this delivery."))
+            }
+            CountOutcome::Failed(problem) => Err(*problem),
+        }
     }
 
     /// Whether the delivery with this key was undone for any of these books. The key books none of them again.

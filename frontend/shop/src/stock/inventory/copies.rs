@@ -35,7 +35,7 @@ impl Inventory {
         key: &IdempotencyKey,
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
-        let book = self.book_units(item, copies.cast_signed(), Some(key), by).await?;
+        let book = self.change(self.catalogs.restock(item, copies, key, by)).await?;
         Ok(self.allot(book).await)
     }
 
@@ -47,7 +47,12 @@ impl Inventory {
         key: Option<&IdempotencyKey>,
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
-        self.change(self.catalogs.add_units(item, units, key, by)).await
+        let book = self.change(self.catalogs.add_units(item, units, key, by)).await?;
+        // A delivery that has replaced promised copies may have been too short for their orders.
+        if !book.promised.is_unset() && book.count() == 0 {
+            self.queues.after_shortage(item).await;
+        }
+        Ok(book)
     }
 
     /// Allots the new copies of a book to its queue, and returns the book as it is then.
@@ -82,6 +87,12 @@ impl Inventory {
         self.set_shelf(item, count, key, false, Cause { by: by.clone(), way: ChangeKind::Edit }).await
     }
 
+    /// Records that the shop has no copy of a book yet, and how many it has been promised. `expected` is as for a count.
+    pub async fn promise(&self, item: ItemId, copies: u64, expected: Option<u64>, key: IdempotencyKey, by: &OperatorName) -> Result<CountOutcome, Problem> {
+        let count = BookCount { counted: copies, expected, is_promise: true };
+        self.set_shelf(item, count, key, false, Cause { by: by.clone(), way: ChangeKind::Edit }).await
+    }
+
     async fn set_shelf(
         &self,
         item: ItemId,
@@ -93,7 +104,10 @@ impl Inventory {
         let asked_at = Some(Instant::now());
         let (outcome, state) = self.catalogs.count(item, count, key.clone(), force, cause).await?;
         self.cache.absorb(BookUpdate { state, asked_at });
-        self.follow_count(&key, &[(item, outcome.clone())].into()).await;
+        let found = self.follow_count(&[(item, outcome.clone())].into()).await;
+        if !count.is_promise {
+            self.on_order.record_arrival(&key, &found).await;
+        }
         Ok(outcome)
     }
 
@@ -105,22 +119,24 @@ impl Inventory {
         by: &OperatorName,
     ) -> BTreeMap<ItemId, CountOutcome> {
         let outcomes = self.catalogs.count_all(key, counts, by).await;
-        self.follow_count(key, &outcomes).await;
+        self.on_order.record_arrival(key, &self.follow_count(&outcomes).await).await;
         outcomes
     }
 
-    async fn follow_count(&self, key: &IdempotencyKey, outcomes: &BTreeMap<ItemId, CountOutcome>) {
+    /// Brings the orders up to date after a count, and returns the copies that it has found.
+    async fn follow_count(&self, outcomes: &BTreeMap<ItemId, CountOutcome>) -> BTreeMap<ItemId, u32> {
         let mut found = BTreeMap::new();
         for (&item, outcome) in outcomes {
             let CountOutcome::Booked(booked) = outcome else { continue };
             if booked.missing() > 0 {
                 self.queues.after_shortage(item).await;
             }
-            if let Ok(copies @ 1..) = u32::try_from(booked.difference()) {
+            let copies = if booked.before.is_promised { booked.counted.cast_signed() } else { booked.difference() };
+            if let Ok(copies @ 1..) = u32::try_from(copies) {
                 found.insert(item, copies);
             }
         }
         self.queues.allot_books(found.keys().copied().collect()).await;
-        self.on_order.record_arrival(key, &found).await;
+        found
     }
 }

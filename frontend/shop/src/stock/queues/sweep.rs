@@ -69,7 +69,7 @@ impl Queues {
             tokio::time::sleep(REQUEST_SHARE).await;
         }
         for (&item, book) in &books {
-            let can_release = demand.complete.contains(&item) && book.state().embargo(today).is_none();
+            let can_release = demand.complete.contains(&item) && !book.state().is_held_back(today);
             if can_fill(book.state()) || can_release {
                 let is_untouched = self.browse.book(item, &Seen::default()).await?.value.state() == book.state();
                 let allotments = Box::pin(self.allot_to_queue(item)).await?;

@@ -89,10 +89,41 @@ texts! {
         too_early:
             en "This book can’t be sold before its on-sale date. Use “Take an order” to pre-order it.",
             de "Dieses Buch darf noch nicht verkauft werden. Mit „Bestellung aufnehmen“ können Sie es vorbestellen.";
+        still_to_come: en "Still to come", de "Noch nicht geliefert";
+        promised(copies): en "{copies} promised", de "{copies} zugesagt";
+        promise_hint:
+            en "These copies are promised, and haven’t arrived yet. When they do, scan them under “Receive”. If they’re already here, count them below.",
+            de "Diese Exemplare sind zugesagt, aber noch nicht geliefert. Scannen Sie sie im Wareneingang, sobald sie eintreffen. Sind sie schon da, zählen Sie sie unten.";
+        promise_label: en "Copies promised", de "Zugesagte Exemplare";
+        promise_label_hint:
+            en "The whole edition, including pre-ordered copies, if none of it has arrived yet",
+            de "Die ganze Auflage samt Vorbestellungen, solange noch nichts davon geliefert ist";
+        save_promise: en "Save as promised", de "Als zugesagt speichern";
+        promise_too_small:
+            en "Saved. Customers have ordered more copies than that, so the latest orders are now under “Purchasing”.",
+            de "Gespeichert. Es sind mehr Exemplare vorbestellt. Die jüngsten Bestellungen stehen daher jetzt unter „Einkauf“.";
+        receive_first:
+            en "This edition is recorded as still to come. Scan its delivery under “Receive” first.",
+            de "Diese Ausgabe gilt als noch nicht geliefert. Scannen Sie zuerst die Lieferung im Wareneingang.";
+        replaces_promise(free):
+            en "These copies replace the promised ones, which leaves {free} for sale.",
+            de "Diese Exemplare ersetzen die zugesagten. Danach sind {free} im Verkauf.";
+        fewer_than_ordered(ordered):
+            en "Customers have pre-ordered {ordered}. Scan the whole delivery, because it replaces the promised copies. If it’s short, the latest orders go on waiting.",
+            de "{ordered} sind vorbestellt. Scannen Sie die ganze Lieferung, denn sie ersetzt die zugesagten Exemplare. Fehlen welche, warten die jüngsten Bestellungen weiter.";
+        short_delivery(titles):
+            en "Fewer copies have come than customers have pre-ordered: {titles}. If more follow, receive them as usual. Otherwise cancel the missing copies under “Purchasing”.",
+            de "Es sind weniger Exemplare gekommen als vorbestellt: {titles}. Folgen weitere, buchen Sie sie wie gewohnt. Sonst stornieren Sie die fehlenden Exemplare unter „Einkauf“.";
+        all_promised(copies, title):
+            en "The promised edition: {copies} × {title}",
+            de "Die zugesagte Ausgabe: {copies} × {title}";
+        promise_overdue(title):
+            en "Customers are waiting for “{title}”, whose promised copies haven’t been received. Scan the delivery, or postpone the on-sale date to tell them.",
+            de "Kunden warten auf „{title}“, doch die zugesagten Exemplare sind noch nicht gebucht. Scannen Sie die Lieferung, oder verschieben Sie den Erstverkaufstag, damit die Kunden davon erfahren.";
         keep_back: en "Keep it off the shelves until then.", de "Halten Sie es bis dahin zurück.";
         awaits_day:
-            en "All its copies are reserved. The order will move on automatically as soon as they can be sold.",
-            de "Alle Exemplare sind reserviert. Sobald sie verkauft werden dürfen, geht es mit der Bestellung automatisch weiter.";
+            en "All its copies are reserved. The order will move on automatically as soon as they’ve been received and can be sold.",
+            de "Alle Exemplare sind reserviert. Sobald sie geliefert sind und verkauft werden dürfen, geht es mit der Bestellung automatisch weiter.";
 
         payable_until(day):
             en "The customer can pay online until the end of {day}. After that, the order will be cancelled automatically.",
