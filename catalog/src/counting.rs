@@ -118,7 +118,14 @@ impl Counting {
         Ok(delta > 0 && self.seller.peers.store.book(item).await?.is_some_and(|book| book.state.is_promised(today)))
     }
 
-    async fn receive_promised(&self, item: ItemId, delivered: u64, reference: String, cause: &Cause, duty: &Duty<'_>) -> Result<(), Problem> {
+    async fn receive_promised(
+        &self,
+        item: ItemId,
+        delivered: u64,
+        reference: String,
+        cause: &Cause,
+        duty: &Duty<'_>,
+    ) -> Result<(), Problem> {
         let _turn = self.turn.lock().await;
         self.seller.read_all_journals(false).await?;
         let is_repeated = !self.seller.peers.store.used_references([reference.clone()].into()).await?.is_empty();
@@ -130,9 +137,11 @@ impl Counting {
         self.record_losses(item, missing, cause, duty).await?;
         let command = Command::ReceivePromised { item, promised: before.total() - missing, delivered, reference };
         self.seller.adjust_one(item, command.caused(cause.clone())).await.map_err(|problem| match problem.kind {
-            ProblemKind::NotEnough => {
-                Problem::definite(503, ProblemKind::Busy, "A customer has just ordered this book. Send the delivery again.")
-            }
+            ProblemKind::NotEnough => Problem::definite(
+                503,
+                ProblemKind::Busy,
+                "A customer has just ordered this book. Send the delivery again.",
+            ),
             _ => problem,
         })
     }

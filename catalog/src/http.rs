@@ -109,6 +109,7 @@ fn books() -> Vec<Endpoint> {
             .post(promotions::set)
             .operator()
             .example(r#"{"changes":[{"item":4294967000,"sale":{"price":8}}],"by":"Ann"}"#),
+        internal(paths::SALE_LIMIT).post(promotions::limit).example("null"),
         internal(paths::PRIOR_PRICES).post(promotions::prior_prices).example(r#"{"books":[1,2]}"#),
         internal(paths::ARCHIVE_BOOKS)
             .post(archive::archive)

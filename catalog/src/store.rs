@@ -12,6 +12,7 @@ use crate::store::tables::{balances, books, changes, covers, found_by, ids, ledg
 use domain::balance::history::CardHistory;
 use domain::balance::{Balance, BalanceChange, BalanceId};
 use domain::item::TopicCount;
+use domain::promotion::SaleLimit;
 use domain::promotion::history::PriceChange;
 use domain::sale::{ListedSale, RecordedSale, SoldLine};
 use domain::{FulfilmentStep, Isbn, ItemId, ItemState, OrderId};
@@ -79,6 +80,11 @@ impl Store {
     /// These books, with their accounts.
     pub(crate) async fn books(&self, items: Vec<ItemId>) -> Result<Vec<Book>, ReadError> {
         self.0.read(move |data| books::books(data, &items)).await
+    }
+
+    /// The books whose open promotions lack this limit.
+    pub(crate) async fn sales_with_other_limit(&self, limit: Option<SaleLimit>) -> Result<Vec<ItemId>, ReadError> {
+        self.0.read(move |data| listing::sales_with_other_limit(data, limit)).await
     }
 
     /// The copies on the shelf of these books. Unknown books are omitted.

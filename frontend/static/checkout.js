@@ -5,7 +5,7 @@
 
 const UPDATE_TIMEOUT_MS = 10_000;
 /** The fields that can change the total, the fields of an address or the ways to pay. */
-const CHOICES = 'select, [type=radio], [name=region], [name=postal_code], [name=code], [name=discount]';
+const CHOICES = 'select, [type=radio], [name=region], [name=postal_code], [name=discount]';
 
 const form = /** @type {HTMLFormElement} */ (document.getElementById('checkout'));
 const summary = /** @type {HTMLElement} */ (document.getElementById('summary'));
@@ -36,6 +36,8 @@ async function update() {
 async function loadPage(cancelled) {
   const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
   body.set('update', '1');
+  // A code counts only once the customer has finished typing it.
+  body.delete('entry');
   const signal = AbortSignal.any([cancelled, AbortSignal.timeout(UPDATE_TIMEOUT_MS)]);
   const response = await fetch(form.action, { method: 'POST', body, signal });
   return response.ok ? new DOMParser().parseFromString(await response.text(), 'text/html') : null;
@@ -78,17 +80,12 @@ form.addEventListener('change', ({ target }) => {
 // Enter presses a form's first button, which would be the one that applies a code or a gift card.
 form.addEventListener('keydown', (event) => {
   const field = event.target;
-  if (event.key !== 'Enter' || !(field instanceof HTMLInputElement) || field.name === 'code' || !form.querySelector('.code')) return;
+  if (event.key !== 'Enter' || !(field instanceof HTMLInputElement) || field.name === 'entry' || !form.querySelector('.code')) return;
   event.preventDefault();
-  form.requestSubmit(document.getElementById(field.name === 'gift_card' ? 'apply-card' : 'order'));
+  form.requestSubmit(document.getElementById('order'));
 });
 
-form.addEventListener('submit', (event) => {
-  if (event.submitter?.id === 'apply') {
-    event.preventDefault();
-    update();
-    return;
-  }
+form.addEventListener('submit', () => {
   latest.abort();
   // A page with an error is the response to a form. Back from the payment page must load the checkout, not send that form again.
   history.replaceState(null, '', form.action);

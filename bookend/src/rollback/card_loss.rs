@@ -18,7 +18,7 @@ pub(super) struct CardLoss {
 impl CardLoss {
     /// Adds an entry that the backup lacks.
     pub(super) fn add(&mut self, entry: &BalanceEntry) {
-        if !matches!(entry.change, BalanceChange::Refuse { .. }) {
+        if !matches!(entry.change, BalanceChange::Refuse { .. } | BalanceChange::Reveal) {
             self.later.apply(entry);
         }
     }

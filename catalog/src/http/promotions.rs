@@ -2,6 +2,7 @@
 
 use super::AppState;
 use actix_web::web::{Data, Json};
+use domain::promotion::SaleLimit;
 use domain::promotion::history::{PERIOD_MS, prior_price};
 use domain::{Cause, ChangeKind, ItemId, ItemState, Money, Problem};
 use futures::future::try_join_all;
@@ -32,6 +33,20 @@ pub(super) async fn set(
     };
     try_join_all(changes.iter().map(write)).await?;
     Ok(Json(app.store.parsed_states(changes.iter().map(|change| change.item).collect()).await?))
+}
+
+pub(super) async fn limit(
+    _: Insider,
+    app: Data<AppState>,
+    limit: input::Json<Option<SaleLimit>>,
+) -> Result<Json<usize>, Refusal> {
+    let limit = limit.0;
+    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+    let items = app.store.sales_with_other_limit(limit).await?;
+    for items in items.chunks(MAX_BOOKS) {
+        try_join_all(items.iter().map(|&item| app.peers.replica.execute(Command::LimitSale { item, limit }))).await?;
+    }
+    Ok(Json(items.len()))
 }
 
 pub(super) async fn prior_prices(

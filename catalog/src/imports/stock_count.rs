@@ -74,8 +74,12 @@ mod tests {
 
     #[test]
     fn report_lists_missing_copies_first_and_counts_the_unlisted_books() {
-        let booked =
-            |counted| CountOutcome::Booked(BookedCount { counted, before: ShelfStock { for_sale: 1, ordered: 2, is_promised: false } });
+        let booked = |counted| {
+            CountOutcome::Booked(BookedCount {
+                counted,
+                before: ShelfStock { for_sale: 1, ordered: 2, is_promised: false },
+            })
+        };
         let mut report = CountReport::default();
         (1..=52).for_each(|item| report.add(ItemId(item), &booked(3)));
         report.add(ItemId(53), &booked(1));

@@ -10,6 +10,9 @@
 //! 4. The order records the answer as an event, which counts as a payment. An order whose draw is refused is cancelled.
 //! 5. While the shop holds more than the order is worth, the difference is returned to its cards.
 //!
+//! If the money for a card goes back to its buyer, the order that issued it blocks it, with the cards that have replaced it. It also
+//! warns each order that those cards have paid for.
+//!
 //! A draw has two running totals, *taken* and *returned*, which only grow. So a repeated request changes nothing, and the
 //! journals can be read in any sequence. `tools/proof` checks these steps in every possible sequence.
 
@@ -61,6 +64,9 @@ pub struct Card {
     /// From when it is no longer valid, in Unix milliseconds. Only imported cards expire.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "range::count_if_any")]
     pub expires_ms: Option<u64>,
+    /// A number of the form that has issued it under its own code. It tells a repetition from a second sale of that plastic card.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub form: Option<u32>,
 }
 
 /// Why a gift card was issued.
@@ -101,6 +107,36 @@ pub enum Purpose {
     Counter,
     /// The card is taken back whole, because its buyer gets a refund or it was issued by mistake.
     Revocation,
+    /// A payment whose record a restore has lost.
+    LostInRestore,
+    /// The money moves to this new card.
+    Replacement(BalanceId),
+}
+
+/// Why a card is blocked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum BlockReason {
+    /// It is lost or stolen, so its holder gets another one.
+    Lost,
+    /// Staff doubt that its holder has a right to the money.
+    Suspicion,
+    /// The money for it has gone back to its buyer, as in a chargeback.
+    Unpaid,
+}
+
+impl BlockReason {
+    /// The reasons that staff can choose.
+    pub const BY_HAND: [Self; 2] = [Self::Lost, Self::Suspicion];
+
+    /// The name as in JSON and forms.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Lost => "lost",
+            Self::Suspicion => "suspicion",
+            Self::Unpaid => "unpaid",
+        }
+    }
 }
 
 /// A change of a balance. Amounts are cents for a card, and uses for a code.
@@ -131,22 +167,28 @@ pub enum BalanceChange {
         draw: DrawId,
         reason: BalanceRefusal,
     },
+    /// Only release 0.6 wrote this.
     Block,
+    BlockFor(BlockReason),
     Unblock,
+    /// A member of staff has seen the code.
+    Reveal,
 }
 
 impl BalanceChange {
     pub const fn draw(self) -> Option<DrawId> {
         match self {
             Self::Take { draw, .. } | Self::Return { draw, .. } | Self::Refuse { draw, .. } => Some(draw),
-            Self::Open(_) | Self::Block | Self::Unblock => None,
+            Self::Open(_) | Self::Block | Self::BlockFor(_) | Self::Unblock | Self::Reveal => None,
         }
     }
 
     pub const fn purpose(self) -> Option<Purpose> {
         match self {
             Self::Take { purpose, .. } | Self::Return { purpose, .. } => Some(purpose),
-            Self::Open(_) | Self::Refuse { .. } | Self::Block | Self::Unblock => None,
+            Self::Open(_) | Self::Refuse { .. } | Self::Block | Self::BlockFor(_) | Self::Unblock | Self::Reveal => {
+                None
+            }
         }
     }
 }
@@ -163,6 +205,18 @@ pub struct BalanceEntry {
     #[serde(deserialize_with = "range::moment")]
     pub at_ms: u64,
     pub by: OperatorName,
+}
+
+impl BalanceEntry {
+    /// The reason, if the entry blocks a card. In release 0.6, the shop itself blocked only unpaid cards, and staff only lost ones.
+    pub fn block_reason(&self) -> Option<BlockReason> {
+        match self.change {
+            BalanceChange::BlockFor(reason) => Some(reason),
+            BalanceChange::Block if self.by.is_anonymous() => Some(BlockReason::Unpaid),
+            BalanceChange::Block => Some(BlockReason::Lost),
+            _ => None,
+        }
+    }
 }
 
 /// The running totals of a draw.
@@ -187,7 +241,11 @@ impl DrawTotals {
             BalanceChange::Take { total, .. } => Self { taken: self.taken.max(total), ..self },
             BalanceChange::Return { total, .. } => Self { returned: self.returned.max(total), ..self },
             BalanceChange::Refuse { reason, .. } => Self { refusal: self.refusal.max(Some(reason)), ..self },
-            BalanceChange::Open(_) | BalanceChange::Block | BalanceChange::Unblock => self,
+            BalanceChange::Open(_)
+            | BalanceChange::Block
+            | BalanceChange::BlockFor(_)
+            | BalanceChange::Unblock
+            | BalanceChange::Reveal => self,
         }
     }
 }
@@ -201,6 +259,9 @@ pub struct Balance {
     pub used: u64,
     pub block_revision: u32,
     pub is_blocked: bool,
+    /// Rows that release 0.6 has stored lack it, so ask [`history::CardHistory::block_reason`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub block_reason: Option<BlockReason>,
     /// The time of the latest return, in Unix milliseconds.
     pub last_return_ms: Option<u64>,
 }
@@ -214,12 +275,13 @@ impl Balance {
                 let issue = (entry.at_ms, card);
                 self.issue = Some(self.issue.map_or(issue, |earlier| earlier.min(issue)));
             }
-            BalanceChange::Take { .. } | BalanceChange::Refuse { .. } => (),
+            BalanceChange::Take { .. } | BalanceChange::Refuse { .. } | BalanceChange::Reveal => (),
             BalanceChange::Return { .. } => self.last_return_ms = self.last_return_ms.max(Some(entry.at_ms)),
-            BalanceChange::Block | BalanceChange::Unblock => {
+            BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
                 // Of two entries with one revision, the one that blocks wins.
-                let new = (entry.revision, entry.change == BalanceChange::Block);
-                (self.block_revision, self.is_blocked) = new.max((self.block_revision, self.is_blocked));
+                let new = (entry.revision, entry.block_reason().is_some(), entry.block_reason());
+                (self.block_revision, self.is_blocked, self.block_reason) =
+                    new.max((self.block_revision, self.is_blocked, self.block_reason));
             }
         }
     }

@@ -6,6 +6,7 @@ use crate::balance::{BalanceId, BalanceRefusal, DrawId, DrawTotals};
 use crate::booking::Direction;
 use crate::event::EventKind;
 use crate::gift_card::{CardKey, CodeEnding};
+use crate::online_payment::PaymentEvent;
 use crate::order::Order;
 use crate::{OrderId, range};
 use serde::{Deserialize, Serialize};
@@ -19,7 +20,7 @@ pub const MAX_CARDS: usize = 5;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct DrawKey {
     pub balance: BalanceId,
-    /// A random number of the form on which staff have taken the card; 0 for the checkout.
+    /// A random number of the form on which the card was entered after the order; 0 for the checkout.
     #[serde(default, skip_serializing_if = "range::is_zero")]
     pub form: u32,
 }
@@ -81,7 +82,7 @@ impl Draw {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum BalanceEvent {
-    /// Staff take a card as a payment for an existing order.
+    /// Staff or the customer enter a card as a payment for an existing order.
     Requested(Draw),
     /// Staff took that card by mistake, so it gets everything back.
     Undone(DrawKey),
@@ -99,10 +100,18 @@ pub enum BalanceEvent {
     Simulated,
     /// The card was taken back unspent.
     Revoked(CardKey),
-    /// The bought card was blocked, because its payment has gone back. It was blocked so many times before.
+    /// The order's cards were blocked, because its payment has gone back. They were blocked so many times before.
     Blocked(usize),
-    /// That block has ended, because the card is paid for again.
+    /// That block has ended, because the order is paid for again.
     Unblocked(usize),
+    /// A card that has paid for this order has got the block with this number, because its own payment has gone back.
+    CardUnpaid(BalanceId, usize),
+    /// That block has ended.
+    CardPaid(BalanceId, usize),
+    /// The order that the checkout or staff have split off is cancelled, with all its own parts.
+    PartCancelled { is_from_checkout: bool },
+    /// The order from which this one was split off has that event.
+    CancellationReported,
 }
 
 impl From<BalanceEvent> for EventKind {
@@ -172,7 +181,23 @@ impl Order {
         self.checkout_draws().iter().map(Draw::cents).sum()
     }
 
-    /// The draws of all its sales, and then those of staff.
+    /// The cents that cards have paid after the checkout, before any online payment.
+    pub fn later_card_cents(&self) -> u64 {
+        let is_charge =
+            |kind: &EventKind| matches!(kind, EventKind::Online(event) if matches!(**event, PaymentEvent::Charged(_)));
+        let events = self.events.iter().map(|event| &event.kind).take_while(|kind| !is_charge(kind));
+        let draws = events.filter_map(|kind| match kind {
+            EventKind::Balance(event) => match **event {
+                BalanceEvent::Drawn(draw) if draw.key.form != 0 => Some((draw.key, draw.cents())),
+                _ => None,
+            },
+            _ => None,
+        });
+        let valid = draws.filter(|(key, _)| !self.has_balance_event(BalanceEvent::Undone(*key)));
+        valid.collect::<BTreeMap<_, _>>().values().sum()
+    }
+
+    /// The draws of all its sales, and then the later ones.
     pub fn all_draws(&self) -> Vec<Draw> {
         let mut draws = self.draws.clone();
         for event in self.balance_events() {

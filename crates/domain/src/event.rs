@@ -101,6 +101,8 @@ pub enum EventKind {
     Postponed(AwaitedLine),
     /// The time came to mail the customer about the first so many new dates.
     DelayAnnounced(usize),
+    /// The customer keeps the order, knowing of the first so many new dates.
+    DelayAccepted(usize),
     /// These awaited copies are no longer available.
     Unobtainable(Reduction),
     /// These awaited copies follow in a second order.

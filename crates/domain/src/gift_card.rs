@@ -34,6 +34,15 @@ impl CardCode {
         Self((0..NEW_LENGTH).map(character).collect())
     }
 
+    /// Reads the code that a new card brings along.
+    ///
+    /// # Errors
+    /// If it is no code, or is the barcode of a book, which anybody could guess.
+    pub fn from_own(text: &str) -> Result<Self, NotValid> {
+        let code: Self = text.parse()?;
+        if code.0.parse::<crate::Isbn>().is_ok() { Err(NotValid("this is the ISBN of a book")) } else { Ok(code) }
+    }
+
     /// Returns the code as it is printed: `7K2M-Q9XD-04TB-HR5W`.
     pub fn reveal(&self) -> String {
         let groups = self.0.as_bytes().chunks(GROUP_LENGTH).map(String::from_utf8_lossy);

@@ -145,7 +145,11 @@ impl ItemState {
     ///
     /// Version 0.6 recorded nothing, and treated every limited edition so until its first day of sale.
     pub fn is_promised(&self, today: Date) -> bool {
-        if self.promised.is_unset() { self.stock_only.value && self.embargo(today).is_some() } else { self.promised.value }
+        if self.promised.is_unset() {
+            self.stock_only.value && self.embargo(today).is_some()
+        } else {
+            self.promised.value
+        }
     }
 
     /// Whether its copies must not leave the shop today, because they are too early or not here.

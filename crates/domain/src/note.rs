@@ -59,6 +59,15 @@ pub enum Note {
     CodeSaved(String),
     #[error("Deleted the discount code {0}.")]
     CodeDeleted(String),
+    /// The end of the card's code, and its value.
+    #[error("Issued the gift card ending in {0} for {1}.")]
+    CardIssued(String, String),
+    #[error("Showed the code of the gift card ending in {0}.")]
+    CardShown(String),
+    #[error("Cancelled the gift card ending in {0}.")]
+    CardRevoked(String),
+    #[error("Gift cards imported: {0}.")]
+    CardsImported(usize),
     #[error("Gave a discount on order {0}.")]
     DiscountGiven(String),
     #[error("Confirmed the date after a jump of the clock.")]

@@ -172,7 +172,8 @@ impl Order {
     /// cancelled.
     pub fn sold_cents(&self) -> u64 {
         let total_cents = self.payment_release().map_or_else(|| self.first_total_cents(), |(_, release)| release.cents);
-        total_cents.saturating_sub(self.checkout_card_cents())
+        let later_cents = if self.is_paid_in_shop() { 0 } else { self.later_card_cents() };
+        total_cents.saturating_sub(self.checkout_card_cents() + later_cents)
     }
 
     /// The total at the sale, in cents.
@@ -223,6 +224,7 @@ impl Order {
         }
         !self.is_paid_online()
             || self.has_payment_by_hand()
+            || self.is_paid_in_shop() && self.later_card_cents() > 0
             || self.charges().iter().any(|charge| !charge.is_test)
                 && (self.paid_cents() > self.refunded_cents() || self.lost_cents(0) == 0)
     }

@@ -3,6 +3,9 @@
 //! Nothing is written when a promotion begins or ends. A [`Promotion`] has both moments, and everything that shows or charges a price
 //! asks [`ItemState::price_at`]. So pages, caches and catalogs agree at midnight without a message between them. Only the search
 //! index has to be updated then (`catalog/src/finder/keeper.rs`).
+//!
+//! A promotion also carries the shop's limit on discounts, so it obeys fixed prices whatever becomes of its book. When that limit
+//! changes, `frontend/shop/src/stock/inventory/promotions.rs` has the catalogs write it into all open promotions.
 
 pub mod history;
 
@@ -27,6 +30,19 @@ pub struct Promotion {
     /// The lowest price of the 30 days before it, in a country where pages may compare it with no higher one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub prior: Option<Money>,
+    /// The shop's limit for books with fixed prices.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit: Option<SaleLimit>,
+}
+
+/// A [`DiscountCap`] where prices are fixed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SaleLimit {
+    pub percent: u8,
+    /// Whether the currency has no minor unit.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_whole_amounts: bool,
 }
 
 impl Promotion {
@@ -83,7 +99,7 @@ impl FromStr for Promotion {
         };
         let mut words = text.split(' ');
         let price = words.next().ok_or(INVALID)?.parse()?;
-        let mut promotion = Self { price, from_ms: None, until_ms: None, prior: None };
+        let mut promotion = Self { price, from_ms: None, until_ms: None, prior: None, limit: None };
         while let Some(word) = words.next() {
             match (word, words.next().ok_or(INVALID)?) {
                 ("from", time) => promotion.from_ms = Some(ms(time)?),
@@ -117,7 +133,15 @@ impl ItemState {
 
     /// The promotion that lowers the price at this time. The regular price may have fallen below that of the promotion.
     pub fn running_promotion(&self, now_ms: u64) -> Option<Promotion> {
-        self.sale.value.filter(|promotion| promotion.price < self.cost.value && promotion.applies_at(now_ms))
+        let promotion = self.sale.value.filter(|promotion| promotion.applies_at(now_ms))?;
+        let price = self.lawful_price(promotion);
+        (price < self.cost.value).then_some(Promotion { price, ..promotion })
+    }
+
+    /// The price of a promotion, raised as far as a fixed price demands. The book may have got that price since the promotion began.
+    pub fn lawful_price(&self, promotion: Promotion) -> Money {
+        let Some(SaleLimit { percent, has_whole_amounts }) = promotion.limit else { return promotion.price };
+        DiscountCap(Some(percent)).lowest_price(self, if has_whole_amounts { 100 } else { 1 }).max(promotion.price)
     }
 
     /// The promotion that runs at this time or later.
@@ -155,6 +179,11 @@ pub fn percent_off(earlier: Money, price: Money) -> u64 {
 pub struct DiscountCap(pub Option<u8>);
 
 impl DiscountCap {
+    /// The cap as a promotion carries it. `unit` is the smallest coin, in cents.
+    pub fn for_sales(self, unit: u64) -> Option<SaleLimit> {
+        self.0.map(|percent| SaleLimit { percent, has_whole_amounts: unit > 1 })
+    }
+
     /// The cap for one book.
     pub fn percent_for(self, book: &ItemState) -> Option<u8> {
         self.0.filter(|_| book.has_fixed_price())
@@ -184,12 +213,13 @@ pub struct PromotionRules {
 
 impl PromotionRules {
     /// Returns a promotion on these days. `prior` is the lowest price of the 30 days before them.
-    pub fn promotion(&self, price: Money, days: Days, prior: Money, now_ms: u64) -> Promotion {
+    pub fn promotion(&self, price: Money, days: Days, prior: Money, unit: u64, now_ms: u64) -> Promotion {
         Promotion {
             price,
             from_ms: self.start_ms(days, now_ms),
             until_ms: days.last.map(|day| self.zone.end_ms(day)),
             prior: self.needs_prior_price.then_some(prior),
+            limit: self.cap.for_sales(unit),
         }
     }
 
@@ -218,7 +248,7 @@ mod tests {
     fn a_sale_lasts_from_the_shops_midnight_to_the_end_of_its_last_day() {
         let rules = PromotionRules { zone: "Europe/Berlin".parse().expect("a zone"), ..PromotionRules::default() };
         let days = Days { first: "2027-03-27".parse().ok(), last: "2027-03-28".parse().ok() };
-        let promotion = rules.promotion(money(800), days, money(900), 0);
+        let promotion = rules.promotion(money(800), days, money(900), 1, 0);
         assert_eq!(promotion.to_string(), "8.00 from 2027-03-26T23:00:00Z until 2027-03-28T22:00:00Z");
         assert_eq!(promotion.days(&rules.zone), days);
 
@@ -250,8 +280,13 @@ mod tests {
     #[test]
     fn a_new_regular_price_before_the_start_changes_the_prior_price() {
         let from_ms = 2 * history::PERIOD_MS;
-        let promotion =
-            Promotion { price: money(800), from_ms: Some(from_ms), until_ms: None, prior: Some(money(1000)) };
+        let promotion = Promotion {
+            price: money(800),
+            from_ms: Some(from_ms),
+            until_ms: None,
+            prior: Some(money(1000)),
+            limit: None,
+        };
         let prior = |cents, now_ms| promotion.after_price_change(money(cents), now_ms).prior.map(Money::cents);
         assert_eq!(prior(1200, 0), Some(1200));
         assert_eq!(prior(1200, from_ms - 1), Some(1000));

@@ -91,6 +91,9 @@ pub struct Taxes {
     /// Whether the currency has no minor unit.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_whole_amounts: bool,
+    /// Whether the delivery charge has no tax. Otherwise it is taxed like the goods.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_delivery_untaxed: bool,
     /// The country of the delivery, or else of the shop.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub country: Option<Country>,

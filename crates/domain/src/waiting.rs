@@ -106,6 +106,9 @@ pub enum WaitingAction {
         day: Date,
         #[serde(deserialize_with = "range::count_if_any")]
         pay_by_ms: Option<u64>,
+        /// The least that the payment provider takes.
+        #[serde(default, skip_serializing_if = "range::is_zero")]
+        smallest_cents: u32,
     },
     /// Record that a count has found only so many copies of a line, also after the release.
     Recount { item: ItemId, present: u32 },
@@ -124,7 +127,7 @@ pub struct WaitingRequest {
     pub steps: Vec<FulfilmentStep>,
     /// The order's sale; `None` if it has several.
     pub only_sale: Option<SaleRef>,
-    /// The order's total.
+    /// The order's total, or what a payment page has to ask for together with the order's gift cards.
     #[serde(deserialize_with = "range::count")]
     pub cents: u64,
 }

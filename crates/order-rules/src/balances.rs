@@ -11,15 +11,20 @@
 //! 5. An order takes the draws of all its sales. If it is then overpaid, the ordinary refund puts that right.
 
 use crate::events::with_event;
+use crate::long_waits::is_later_order_due;
 use crate::online_payment::{self, pending_cents};
 use crate::step_obstacle::{StepObstacle, Warning, has_test_money, step_obstacle};
+use domain::OrderNumber;
+use domain::balance::BalanceId;
 use domain::balance::{BalanceChange, BalanceRefusal, BalanceRequest, Purpose};
 use domain::booking::Direction;
+use domain::discount::DiscountName;
 use domain::draw::{BalanceEvent, Draw, DrawKey, DrawKind};
 use domain::event::{Disposal, EventKind, Return};
 use domain::gift_card::{ARTICLE, CardKey, OrderCard};
 use domain::order::Order;
 use domain::{Fulfilment, OperatorName, Quantity};
+use std::collections::BTreeSet;
 
 /// A customer whose card is refused later than this after the order has left the checkout, and needs a mail.
 const CHECKOUT_WAIT_MS: u64 = 15_000;
@@ -37,14 +42,16 @@ pub enum BalanceStep {
     Issue(OrderCard),
     /// Record [`BalanceEvent::Simulated`].
     Simulate,
-    /// Block the bought card, and record [`BalanceEvent::Blocked`].
+    /// Block the order's cards, warn the orders that they have paid for, and record [`BalanceEvent::Blocked`].
     Block(usize),
-    /// Unblock it unless staff have blocked it, and record [`BalanceEvent::Unblocked`].
+    /// Take that back, as far as staff have not blocked the cards too, and record [`BalanceEvent::Unblocked`].
     Unblock(usize),
+    /// Record [`BalanceEvent::PartCancelled`] in the order from which this one was split off, and then [`BalanceEvent::CancellationReported`].
+    ReportCancellation { origin: OrderNumber, is_from_checkout: bool },
 }
 
 pub fn next_step(order: &Order) -> Option<BalanceStep> {
-    draw_step(order).or_else(|| completion(order)).or_else(|| card_step(order))
+    draw_step(order).or_else(|| completion(order)).or_else(|| card_step(order)).or_else(|| report(order))
 }
 
 fn draw_step(order: &Order) -> Option<BalanceStep> {
@@ -69,14 +76,29 @@ fn is_open(order: &Order, draw: Draw) -> bool {
 
 /// Returns what a cancelled order holds without a booking: the use of its code, and draws that were never confirmed.
 fn release(order: &Order, draws: &[Draw]) -> Option<BalanceStep> {
-    let has_second_order = order.later_order().is_some() || !order.split_lines().is_empty();
-    let passes_discount_on = has_second_order && order.has_checkout_draws();
+    let passes_discount_on = has_remaining_part(order) && order.has_checkout_draws();
     let is_due = |draw: &&Draw| match draw.kind {
         DrawKind::Card { .. } => !order.is_drawn(**draw),
         DrawKind::Use { .. } => !passes_discount_on,
     };
     let draw = draws.iter().filter(is_due).find(|draw| order.draw_totals(draw.key).returned < draw.amount())?;
     Some(BalanceStep::Return(draw.key, draw.amount()))
+}
+
+/// Whether an order that was split off from this one may still get its discount.
+fn has_remaining_part(order: &Order) -> bool {
+    let remains = |is_from_checkout| !order.has_balance_event(BalanceEvent::PartCancelled { is_from_checkout });
+    let has_later_order = order.has_event(&EventKind::LaterOrderPlaced) || is_later_order_due(order);
+    has_later_order && remains(true) || !order.split_lines().is_empty() && remains(false)
+}
+
+/// Only the first part of a split order holds the use of its code, so it has to learn when the others are cancelled.
+fn report(order: &Order) -> Option<BalanceStep> {
+    let origin = order.split_origin().filter(|_| order.fulfilment() == Fulfilment::Cancelled)?;
+    let has_code = order.discount().is_some_and(|discount| matches!(discount.name, DiscountName::Code(_)));
+    let is_due = has_code && !has_remaining_part(order) && !order.has_balance_event(BalanceEvent::CancellationReported);
+    is_due
+        .then_some(BalanceStep::ReportCancellation { origin: origin.number, is_from_checkout: origin.is_from_checkout })
 }
 
 fn undo(order: &Order) -> Option<BalanceStep> {
@@ -131,18 +153,30 @@ fn card_step(order: &Order) -> Option<BalanceStep> {
         let is_specimen = card.key == CardKey::BOUGHT && has_test_money(order);
         return Some(if is_specimen { BalanceStep::Simulate } else { BalanceStep::Issue(card) });
     }
-    is_in_circulation(order, CardKey::BOUGHT).then(|| blocking(order)).flatten()
+    cards_in_circulation(order).next().and_then(|_| blocking(order))
 }
 
-/// Keeps a bought card blocked for as long as its price is missing.
+/// Keeps an order's cards blocked for as long as the money for them is missing.
 fn blocking(order: &Order) -> Option<BalanceStep> {
     let round = (0..usize::MAX).find(|round| !order.has_balance_event(BalanceEvent::Unblocked(*round)))?;
-    let is_paid = order.refunded_cents() + pending_cents(order) + order.first_total_cents() <= order.paid_cents();
-    match (is_paid, order.has_balance_event(BalanceEvent::Blocked(round))) {
+    match (has_money_for_cards(order), order.has_balance_event(BalanceEvent::Blocked(round))) {
         (false, false) => Some(BalanceStep::Block(round)),
         (true, true) => Some(BalanceStep::Unblock(round)),
         (true, false) | (false, true) => None,
     }
+}
+
+fn has_money_for_cards(order: &Order) -> bool {
+    let has_chargeback = || order.valid_bookings(Direction::Refund).any(|one| order.is_chargeback(one.booking));
+    // Store credit is among the refunds. A refund that the owner adds at the provider is a gift, as long as the payment covers it.
+    let price_cents = if order.buys_gift_card() {
+        order.first_total_cents()
+    } else if has_chargeback() {
+        order.payable_amounts().total_cents()
+    } else {
+        0
+    };
+    order.refunded_cents() + pending_cents(order) + price_cents <= order.paid_cents()
 }
 
 /// Whether the customer can be shown this card.
@@ -154,17 +188,39 @@ pub fn is_specimen(order: &Order, key: CardKey) -> bool {
     key == CardKey::BOUGHT && order.has_balance_event(BalanceEvent::Simulated)
 }
 
-fn is_in_circulation(order: &Order, key: CardKey) -> bool {
-    order.has_balance_event(BalanceEvent::Issued(key)) && !is_revoked(order, key)
+/// The cards that the order has issued, and not taken back.
+pub fn cards_in_circulation(order: &Order) -> impl Iterator<Item = CardKey> {
+    order.balance_events().filter_map(|event| match event {
+        BalanceEvent::Issued(key) if !is_revoked(order, key) => Some(key),
+        _ => None,
+    })
 }
 
 pub fn is_revoked(order: &Order, key: CardKey) -> bool {
     order.has_balance_event(BalanceEvent::Revoked(key))
 }
 
-/// Whether a refund has gone to a blocked card, from which the customer can't spend it.
+/// Whether a refund has gone to a lost card, so that the customer needs another one.
 pub fn has_refund_to_blocked_card(order: &Order) -> bool {
-    order.balance_events().any(|event| matches!(event, BalanceEvent::ReturnedToBlocked(_)))
+    let is_unpaid = |key: DrawKey| unpaid_cards(order).any(|card| card == key.balance);
+    order.balance_events().any(|event| matches!(event, BalanceEvent::ReturnedToBlocked(key) if !is_unpaid(key)))
+}
+
+/// The cards that have paid for this order, and whose own payment has gone back.
+pub fn unpaid_cards(order: &Order) -> impl Iterator<Item = BalanceId> {
+    order.balance_events().filter_map(|event| match event {
+        BalanceEvent::CardUnpaid(card, round) if !order.has_balance_event(BalanceEvent::CardPaid(card, round)) => {
+            Some(card)
+        }
+        _ => None,
+    })
+}
+
+/// The cents that those cards have paid, and not got back.
+pub fn unpaid_card_cents(order: &Order) -> u64 {
+    let is_unpaid = |key: &DrawKey| unpaid_cards(order).any(|card| card == key.balance);
+    let keys: BTreeSet<DrawKey> = order.all_draws().iter().map(|draw| draw.key).filter(is_unpaid).collect();
+    keys.into_iter().map(|key| order.draw_totals(key).kept()).sum()
 }
 
 /// The return that refunds a bought card. Nothing goes back on a shelf.
@@ -220,20 +276,36 @@ pub fn is_refused_late(order: &Order) -> bool {
     event.is_some_and(|event| order.created_ms + CHECKOUT_WAIT_MS < event.at_ms)
 }
 
-/// Whether staff can take a gift card as a payment for this order.
+/// Whether a gift card can pay for this order after its checkout.
 pub fn takes_card(order: &Order) -> bool {
     order.payment_due_cents() > 0
         && !order.buys_gift_card()
         && !awaits_draws(order)
         && !has_open_request(order)
-        && online_payment::takes_booking(order, Direction::Payment)
+        && (online_payment::takes_booking(order, Direction::Payment) || can_lower_online_payment(order))
+}
+
+/// Whether the provider has yet to be asked for the payment, or can be asked for less in a new round.
+pub fn can_lower_online_payment(order: &Order) -> bool {
+    let is_in_round = online_payment::is_awaited(order) && online_payment::rounds::apply_to(order);
+    order.is_paid_online() && (order.is_payment_deferred() || is_in_round)
+}
+
+/// Whether the customer can enter a card on the order's page. The cards of a checkout pay only for its first order.
+pub fn takes_customers_card(order: &Order) -> bool {
+    order.split_origin().is_some() && order.fulfilment() == Fulfilment::Placed && takes_card(order)
 }
 
 /// Whether staff can give a card back what they have taken from it. The shop can't have refunded more than it then got.
 pub fn is_undoable(order: &Order, key: DrawKey) -> bool {
     let kept_cents = order.draw_totals(key).kept();
     let is_valid = key.form != 0 && !order.has_balance_event(BalanceEvent::Undone(key));
-    is_valid && kept_cents > 0 && order.refunded_cents() + kept_cents <= order.paid_cents()
+    // A payment page that was closed or lowered for the card can't ask for more again.
+    let has_changed_page = online_payment::rounds::apply_to(order)
+        && order.terms.as_ref().is_some_and(|terms| terms.payment.is_online())
+        && order.charges().is_empty()
+        && !order.is_paid_in_shop();
+    is_valid && !has_changed_page && kept_cents > 0 && order.refunded_cents() + kept_cents <= order.paid_cents()
 }
 
 /// Whether an order accepts this event. What the catalogs have done is a fact, whatever has become of the order.
@@ -252,6 +324,10 @@ pub(crate) fn accepts(order: &Order, event: BalanceEvent) -> bool {
         | BalanceEvent::Revoked(_)
         | BalanceEvent::ReturnedToBlocked(_)
         | BalanceEvent::Blocked(_)
+        | BalanceEvent::CardUnpaid(..)
+        | BalanceEvent::CardPaid(..)
+        | BalanceEvent::PartCancelled { .. }
+        | BalanceEvent::CancellationReported
         | BalanceEvent::Unblocked(_) => true,
     }
 }

@@ -10,6 +10,7 @@ use crate::delays::open_reductions;
 use crate::online_payment::refund_under_way;
 use domain::billing::Document;
 use domain::correction::{Credit, CreditReason, RemovalReason};
+use domain::customer_edit::CustomerPart;
 use domain::delay::Reduction;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
@@ -40,6 +41,8 @@ pub enum CorrectionError {
     Recipient,
     #[error("A VAT number must be one line of at most 20 characters, and this exemption may need one.")]
     VatNumber,
+    #[error("The address to which the books went needs a state and a ZIP code, such as WI 53703.")]
+    Place,
     #[error("The new invoice would be the same as the old one.")]
     Unchanged,
 }
@@ -51,7 +54,7 @@ impl From<CorrectionError> for Problem {
             CorrectionError::Outdated => Self::definite(409, ProblemKind::OrderChanged, detail),
             CorrectionError::NoSuchLine => Self::invalid("item", detail),
             CorrectionError::Amount(_) => Self::invalid("amount_cents", detail),
-            CorrectionError::Recipient => Self::invalid("recipient", detail),
+            CorrectionError::Recipient | CorrectionError::Place => Self::invalid("recipient", detail),
             CorrectionError::VatNumber => Self::invalid("vat_number", detail),
             CorrectionError::NoInvoice
             | CorrectionError::Closed
@@ -69,6 +72,13 @@ pub fn open_invoice(order: &Order) -> Result<&Document, CorrectionError> {
         return Err(CorrectionError::Closed);
     }
     Ok(invoice)
+}
+
+/// Whether staff have edited the delivery address since this invoice was issued.
+pub fn has_moved_since(order: &Order, invoice: &Document) -> bool {
+    let is_invoice = |kind: &EventKind| matches!(kind, EventKind::Issued(document) if **document == *invoice);
+    let mut later = order.events.iter().map(|event| &event.kind).skip_while(|kind| !is_invoice(kind));
+    later.any(|kind| matches!(kind, EventKind::CustomerEdited(edit) if edit.parts.contains(&CustomerPart::Address)))
 }
 
 /// The taxes of an invoice with other rates and another exemption. A line whose rate stays keeps the reason for a rate of zero.

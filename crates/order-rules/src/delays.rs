@@ -25,6 +25,38 @@ const ANNOUNCEMENT_GAP_MS: u64 = 7 * DAY_MS;
 /// Time after such a mail in which another date puts a slip right, and is mailed at once.
 const SLIP_MS: u64 = HOUR_MS;
 
+/// The delay that a customer who has paid accepts by saying nothing. A longer or an open one needs their consent in the United States
+/// (16 CFR 435.2(b)).
+const TACIT_DELAY_DAYS: i32 = 30;
+
+/// Whether the customer has paid, and has yet to say that they keep the order despite a long delay.
+pub fn needs_consent(order: &Order) -> bool {
+    if order.postponements().next().is_none() || !is_waiting(order) || order.paid_cents() <= order.refunded_cents() {
+        return false;
+    }
+    let acceptances = order.events.iter().filter_map(|event| match event.kind {
+        EventKind::DelayAccepted(count) => Some(count),
+        _ => None,
+    });
+    let accepted = acceptances.max().unwrap_or(0);
+    let last_day_after = |count: usize, item: ItemId| {
+        let dates =
+            order.awaited_lines().iter().copied().chain(order.postponements().take(count).map(|(_, line)| line));
+        // A copy that was in stock was promised at once.
+        let last = dates.filter(|line| line.item == item).last();
+        last.map_or(Some(Zone::UTC.day(order.created_ms)), |line| line.expectation.last_day())
+    };
+    let is_late = |item: ItemId| {
+        last_day_after(accepted, item).is_some_and(|agreed| {
+            last_day_after(usize::MAX, item).is_none_or(|day| add_days(agreed, TACIT_DELAY_DAYS) < day)
+        })
+    };
+    order
+        .lines
+        .iter()
+        .any(|line| order.expectation(line.item).is_some() && order.wanted_units(line.item) > 0 && is_late(line.item))
+}
+
 /// The last day on which the missing copies of a book are in time; `None` if none are missing.
 pub fn last_day(order: &Order, item: ItemId, zone: &Zone) -> Option<Date> {
     order.expectation(item).filter(|_| order.missing_units(item) > 0)?.last_day().or_else(|| {
@@ -175,9 +207,11 @@ fn last_announcement(order: &Order) -> Option<(u64, usize)> {
     })
 }
 
-/// Whether the mail about a new date has to wait, because the customer has had one in the last days.
+/// Whether the mail about a new date has to wait, because the customer has had one in the last days. A question never waits.
 pub fn is_announcement_held(order: &Order, now_ms: u64) -> bool {
-    last_announcement(order).is_some_and(|(at_ms, _)| (at_ms + SLIP_MS..at_ms + ANNOUNCEMENT_GAP_MS).contains(&now_ms))
+    !needs_consent(order)
+        && last_announcement(order)
+            .is_some_and(|(at_ms, _)| (at_ms + SLIP_MS..at_ms + ANNOUNCEMENT_GAP_MS).contains(&now_ms))
 }
 
 /// The task of a waiting order, with the time from which it is due, in Unix milliseconds.

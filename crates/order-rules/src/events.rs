@@ -139,7 +139,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
             takes_tracking(order) && change.is_late == (order.fulfilment() == Fulfilment::Shipped)
         }
         EventKind::Postponed(line) => order.expectation(line.item).is_some(),
-        EventKind::DelayAnnounced(count) => *count <= order.postponements().count(),
+        EventKind::DelayAnnounced(count) | EventKind::DelayAccepted(count) => *count <= order.postponements().count(),
         EventKind::Unobtainable(line) => delays::accepts_reduction(order, *line),
         EventKind::Split(lines) => delays::accepts_split(order, lines),
         EventKind::Removed(line, reason) => {

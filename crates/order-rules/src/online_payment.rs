@@ -172,7 +172,10 @@ pub fn has_failed_owner_refund(order: &Order) -> bool {
 
 /// Whether staff should look at the payment before books leave.
 pub fn is_in_doubt(order: &Order) -> bool {
-    lost_cents(order) > 0 || is_disputed(order) || has_failed_owner_refund(order)
+    lost_cents(order) > 0
+        || is_disputed(order)
+        || has_failed_owner_refund(order)
+        || balances::unpaid_card_cents(order) > 0
 }
 
 /// Whether the customer's bank has yet to decide about the payment.
@@ -196,10 +199,12 @@ fn open_refund(order: &Order) -> Option<(&Charge, u64)> {
     (cents > 0).then_some((charge, cents))
 }
 
-/// Whether the provider has taken money, and the shop holds more or less than the order is worth, or can't tell.
+/// Whether the provider has taken money, and the shop holds more or less than the order is worth, or can't tell. An open order
+/// is uneven too if the payment for one of its gift cards has gone back.
 pub fn is_uneven(order: &Order) -> bool {
     let is_open = || order.refund_due_cents() > 0 || order.payment_due_cents() > 0 || review::awaits_result(order);
     !order.charges().is_empty() && (is_open() || !order.fulfilment().next().is_empty() && is_in_doubt(order))
+        || !order.fulfilment().next().is_empty() && balances::unpaid_card_cents(order) > 0
         || lost_session(order).is_some()
 }
 

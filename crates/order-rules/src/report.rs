@@ -152,7 +152,6 @@ impl Report {
         if order.events.is_empty() {
             return;
         }
-        let place = PlaceOfSupply::from_taxes(order.taxes());
         self.payments.extend(payments::in_period(order, period));
         // The price of a gift card is a debt to its holder. It becomes takings when the card is spent.
         for taking in takings::takings(order).into_iter().filter(|_| !order.buys_gift_card()) {
@@ -168,7 +167,7 @@ impl Report {
         for (at_ms, document) in order.documents() {
             let day = document.day_of_issue(at_ms);
             if period.contains(day) {
-                self.documents.insert(document.number(), ListedDocument::new(order, document, day, place.clone()));
+                self.documents.insert(document.number(), ListedDocument::new(order, document, day));
             }
         }
     }
@@ -208,7 +207,11 @@ impl Report {
 }
 
 impl ListedDocument {
-    fn new(order: &Order, document: &Document, day: Date, place: PlaceOfSupply) -> Self {
+    fn new(order: &Order, document: &Document, day: Date) -> Self {
+        // A corrected invoice may have another place. Its reversal has the old one.
+        let invoice = Some(document).filter(|document| document.is_invoice()).or(order.invoice_before(document.index));
+        let place =
+            PlaceOfSupply::from_taxes(invoice.map_or_else(|| order.taxes(), |invoice| order.invoice_taxes(invoice)));
         let replaced_by = order.replacement_of(document).map(Document::number);
         let amount = |amounts: &RateAmounts| match replaced_by {
             Some(_) => TaxedAmount { tax: amounts.tax, ..TaxedAmount::default() },

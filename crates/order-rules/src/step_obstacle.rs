@@ -52,7 +52,7 @@ pub enum Warning {
     Withdrawn,
     /// The parcel may have got its label before the erasure.
     AddressErased,
-    /// A part of the online payment has gone back, or a bank asks about it.
+    /// A part of the online payment has gone back, or a bank asks about it. Or that for one of its gift cards has.
     PaymentInDoubt,
     TestPayment,
     /// A count did not find copies of the order.

@@ -124,14 +124,17 @@ pub enum ToDo {
     PutAside,
     /// Copies that are in the shop wait for a book that is far away.
     LongWait,
+    /// The customer has paid, and has not said whether they keep the order despite a long delay.
+    Consent,
     /// Two forms were confirmed, and only one of them applies.
     Conflict,
 }
 
 impl ToDo {
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 15] = [
         Self::PutAside,
         Self::LongWait,
+        Self::Consent,
         Self::Conflict,
         Self::Withdrawal,
         Self::Refund,
@@ -161,6 +164,7 @@ impl ToDo {
             Self::Reshelve => "reshelve",
             Self::PutAside => "put-aside",
             Self::LongWait => "long-wait",
+            Self::Consent => "consent",
             Self::Conflict => "conflict",
         }
     }
@@ -184,6 +188,7 @@ impl ToDo {
             }
             Self::PutAside => put_aside::is_due(order),
             Self::LongWait => long_waits::holds_copies_for_long(order),
+            Self::Consent => delays::needs_consent(order),
             Self::Conflict => conflicts::has_unchecked_conflicts(order),
             Self::UnevenPayment => online_payment::is_uneven(order),
             Self::RefusedMail => has_mail(Some(MailOutcome::Refused)),

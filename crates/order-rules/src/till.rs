@@ -217,7 +217,10 @@ fn twin_kind(line: &TillLine, order: &Order, item: ItemId) -> Option<TwinKind> {
     let is_unpaid = order.payment_due_cents() > 0 && !order.is_delivery();
     let payments_in_shop: Vec<u64> = order
         .valid_bookings(Direction::Payment)
-        .filter(|one| matches!(one.booking.method, None | Some(Method::Cash | Method::Card)))
+        .filter(|one| {
+            matches!(one.booking.method, None | Some(Method::Cash | Method::Card))
+                || one.draw.is_some_and(|key| key.form != 0)
+        })
         .map(|one| order.clock_ms(one.at_ms))
         .collect();
     let is_paid_then = payments_in_shop.iter().any(|at_ms| is_within(*at_ms, LATE_MS));

@@ -57,6 +57,7 @@ pub fn is_releasable(order: &Order) -> bool {
         && !order.is_undeliverable()
         && !awaits_cancellation(order)
         && open_reductions(order).is_empty()
+        && !crate::balances::has_open_request(order)
         && order.open_lines().all(|line| order.held_units(line.item) == line.quantity.units())
 }
 
@@ -96,6 +97,17 @@ pub fn request(stored: &StoredOrder, action: WaitingAction, by: OperatorName) ->
         by,
         steps: order.advances.clone(),
         only_sale: (stored.sales.len() == 1).then_some(order.sale),
-        cents: order.total_cents(),
+        cents: match action {
+            WaitingAction::Release { smallest_cents, .. } => payable_cents(order, smallest_cents.into()),
+            _ => order.total_cents(),
+        },
     })
+}
+
+/// The order's total, unless its gift cards leave less than the provider takes. That happens when copies are cancelled. The customer
+/// then pays the smallest amount, and the cards get the difference back.
+fn payable_cents(order: &Order, smallest_cents: u64) -> u64 {
+    let (total_cents, card_cents) = (order.total_cents(), order.checkout_card_cents() + order.later_card_cents());
+    let has_rest = order.is_paid_online() && card_cents < total_cents;
+    if has_rest { total_cents.max(card_cents + smallest_cents) } else { total_cents }
 }

@@ -8,6 +8,7 @@
 //! 3. The purchase carries them to the catalog as its quote, and the order's terms name the code (`domain::discount`).
 
 use crate::Destination;
+use domain::balance::BalanceId;
 use domain::billing::goods_cents;
 use domain::customer::Country;
 use domain::discount::{CodeName, DiscountName, DiscountReason, RegularPrice};
@@ -30,6 +31,9 @@ pub struct DiscountCode {
     /// How many orders can have it in all; `None` for any number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_uses: Option<u32>,
+    /// The balance that counts its uses, whatever its name becomes. Release 0.6 derived that from the name.
+    #[serde(default, rename = "id", skip_serializing_if = "Option::is_none")]
+    pub balance: Option<BalanceId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -45,7 +45,7 @@ impl Pricing {
     /// Returns how goods are taxed on a day, without their classes. `destination` is `None` for a collection.
     pub fn taxes(&self, destination: Option<&Destination>, day: Date, currency: &str) -> Taxes {
         let home = self.home.as_ref();
-        let place = destination.or(home);
+        let place = self.taxed_place(destination, day);
         let rates = place.map(|place| {
             let mut rates = self.tax_rates.for_supply(Supply { home, place, day, is_tax_added: self.adds_tax });
             if self.adds_tax {
@@ -55,12 +55,23 @@ impl Pricing {
         });
         Taxes {
             is_added: self.adds_tax,
+            is_delivery_untaxed: destination
+                .is_some_and(|place| self.tax_rates.has_rule(place, day, |line| line.is_delivery_untaxed)),
             has_whole_amounts: !has_decimals(currency),
             country: place.map(|place| place.country),
             region: place.and_then(|place| place.region.clone()),
             rates: rates.unwrap_or_default(),
             ..Taxes::default()
         }
+    }
+
+    /// Returns the place whose rates apply. `destination` is `None` for a collection.
+    pub fn taxed_place<'a>(&'a self, destination: Option<&'a Destination>, day: Date) -> Option<&'a Destination> {
+        let is_by_origin = |place: &&Destination| {
+            self.home.as_ref().is_some_and(|home| (home.country, &home.region) == (place.country, &place.region))
+                && self.tax_rates.has_rule(place, day, |line| line.is_by_origin)
+        };
+        destination.filter(|place| !is_by_origin(place)).or(self.home.as_ref())
     }
 
     /// Whether the tax that is added depends on a state or province that the destination lacks.
@@ -71,7 +82,9 @@ impl Pricing {
 
     /// Whether the table of ZIP codes applies in the destination's state.
     pub fn taxes_by_zip_code(&self, place: &Destination, day: Date) -> bool {
-        !self.zip_rates.is_empty() && self.collects_sales_tax(place, day)
+        !self.zip_rates.is_empty()
+            && self.collects_sales_tax(place, day)
+            && self.taxed_place(Some(place), day) == Some(place)
     }
 
     /// Whether the shop adds tax for a place in the United States.

@@ -56,7 +56,7 @@ impl PromotionTerms {
             Markdown::Price(price) if price < lowest => return PromotionDecision::FixedPrice(lowest),
             Markdown::Price(price) => (price, false),
         };
-        let mut promotion = self.rules.promotion(price, self.days, prior, now_ms);
+        let mut promotion = self.rules.promotion(price, self.days, prior, self.unit, now_ms);
         // A promotion that only gets another last day is still the same one, so its own price is not the prior one.
         if let Some(running) =
             book.running_promotion(now_ms).filter(|running| running.price == price && promotion.from_ms.is_none())

@@ -24,6 +24,9 @@ pub struct RateLine {
     pub class: TaxClass,
     pub tax: Tax,
     pub start: Start,
+    /// Whether the state taxes a delivery by the shop's own ZIP code, if the shop is in that state.
+    pub is_by_origin: bool,
+    pub is_delivery_untaxed: bool,
 }
 
 /// When a rate begins. Of two rates that have begun, the greater one applies.
@@ -115,6 +118,11 @@ impl TaxRates {
         let fallbacks: &[TaxClass] = if class.is_books() { &[] } else { &[TaxClass::STANDARD, TaxClass::BOOKS] };
         let in_region = |region| std::iter::once(class).chain(fallbacks).find_map(|class| latest(Some(region), class));
         place.region.as_ref().and_then(in_region).or_else(|| latest(None, class))
+    }
+
+    /// Whether the line for books or that for other goods at this place says so.
+    pub(crate) fn has_rule(&self, place: &Destination, day: Date, rule: impl Fn(&RateLine) -> bool) -> bool {
+        [TaxClass::BOOKS, TaxClass::STANDARD].iter().filter_map(|class| self.line(place, class, day)).any(rule)
     }
 
     /// Whether a class has a rate of its own at this place.

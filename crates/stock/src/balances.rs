@@ -10,6 +10,7 @@
 //! The last step matters if two catalogs both believe that they decide: at least one of them then sees the other's entry.
 
 use crate::KnownSale;
+use domain::balance::BlockReason;
 use domain::balance::{Balance, BalanceChange, BalanceEntry, BalanceId, BalanceRefusal, DrawId, DrawTotals, Purpose};
 use domain::fulfilment::reached;
 use domain::sale::SaleRef;
@@ -73,17 +74,22 @@ impl Balances {
                 {
                     return match purpose {
                         Purpose::Order(_) => self.decide(id, BalanceChange::Refuse { draw, reason }, by, now_ms),
-                        Purpose::Counter | Purpose::Revocation => Err(reason),
+                        Purpose::Counter | Purpose::Revocation | Purpose::LostInRestore | Purpose::Replacement(_) => {
+                            Err(reason)
+                        }
                     };
                 }
                 missing > 0
             }
-            BalanceChange::Refuse { .. } => true,
+            BalanceChange::Refuse { .. } | BalanceChange::Reveal => true,
             BalanceChange::Return { total, .. } => totals.returned < total,
-            BalanceChange::Block | BalanceChange::Unblock => {
+            BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
                 balance.card().ok_or(BalanceRefusal::Unknown)?;
                 revision = balance.block_revision.saturating_add(1);
-                balance.is_blocked != (change == BalanceChange::Block)
+                match change {
+                    BalanceChange::BlockFor(reason) => balance.block_reason != Some(reason),
+                    _ => balance.is_blocked != (change == BalanceChange::Block),
+                }
             }
         };
         Ok(is_new.then(|| BalanceEntry { balance: id, change, revision, at_ms: now_ms, by: by.clone() }))
@@ -111,6 +117,8 @@ impl Balances {
             | BalanceChange::Return { .. }
             | BalanceChange::Refuse { .. }
             | BalanceChange::Block
+            | BalanceChange::BlockFor(_)
+            | BalanceChange::Reveal
             | BalanceChange::Unblock => Ok(balance),
         }
     }
@@ -131,7 +139,7 @@ const fn missing_amount(totals: DrawTotals, total: u64, purpose: Purpose) -> Res
         return Err(BalanceRefusal::Returned);
     }
     // Only an order can want two amounts under one id. At the counter, this is a second purchase on an old form.
-    if matches!(purpose, Purpose::Counter) && totals.taken > 0 && totals.taken != total {
+    if !matches!(purpose, Purpose::Order(_)) && totals.taken > 0 && totals.taken != total {
         return Err(BalanceRefusal::OtherAmount);
     }
     Ok(total.saturating_sub(totals.taken))
@@ -149,8 +157,11 @@ fn check_enough(
     }
     let cents = match purpose {
         Purpose::Order(_) | Purpose::Counter => balance.spendable_cents(now_ms)?,
-        // A refund may have blocked the card already.
-        Purpose::Revocation => balance.remaining_cents(),
+        Purpose::Replacement(_) if balance.block_reason == Some(BlockReason::Unpaid) => {
+            return Err(BalanceRefusal::Blocked);
+        }
+        // The card may be blocked or expired by now.
+        Purpose::Revocation | Purpose::LostInRestore | Purpose::Replacement(_) => balance.remaining_cents(),
     };
     (amount <= cents).then_some(()).ok_or(BalanceRefusal::Short(cents))
 }

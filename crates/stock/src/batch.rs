@@ -13,6 +13,7 @@ use crate::{
     Numbers, Op, Provenance, Reference, Shelf, Sold, TransferMode, TransferRequest,
 };
 use domain::balance::{BalanceChange, BalanceId, BalanceRefusal, BalanceRequest};
+use domain::promotion::Promotion;
 use domain::range::{LAST_MS, MAX};
 use domain::sale::{CommittedSale, Purchase, RecordedSale, SaleRef};
 use domain::{Cause, ChangeKind, FulfilmentStep, ItemId, OperatorName, OrderId, OrderNumber};
@@ -376,10 +377,14 @@ impl Machine for Batch {
                 self.change_stock(entry_writer, |shelf| shelf.adjust(item, delta, &reference))
             }
             Command::BookCount { item, difference, is_promised, reference } => {
-                self.change_promise(item, is_promised, entry_writer, |shelf| shelf.book_count(item, difference, &reference))
+                self.change_promise(item, is_promised, entry_writer, |shelf| {
+                    shelf.book_count(item, difference, &reference)
+                })
             }
             Command::ReceivePromised { item, promised, delivered, reference } => {
-                self.change_promise(item, Some(false), entry_writer, |shelf| shelf.receive_promised(item, (promised, delivered), &reference))
+                self.change_promise(item, Some(false), entry_writer, |shelf| {
+                    shelf.receive_promised(item, (promised, delivered), &reference)
+                })
             }
             Command::TakeStock { item, count, reference } => {
                 self.change_stock(entry_writer, |shelf| shelf.take_stock(item, count, &reference))
@@ -387,6 +392,11 @@ impl Machine for Batch {
             Command::Set { item, fields } => {
                 let adjusted = self.shelf.set(item, &fields, self.now_ms);
                 Reply::Adjusted(self.write_all(entry_writer, adjusted))
+            }
+            Command::LimitSale { item, limit } => {
+                let sale = self.shelf.book(item).and_then(|book| book.state.sale.value);
+                let fields = Fields { sale: sale.map(|sale| Some(Promotion { limit, ..sale })), ..Fields::default() };
+                self.decide(Command::Set { item, fields }, entry_writer)
             }
             Command::Advance { order, from, to, instead_of } => {
                 let now_ms = self.now_ms;

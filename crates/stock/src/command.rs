@@ -3,6 +3,7 @@
 use domain::balance::{BalanceRefusal, BalanceRequest};
 use domain::fulfilment::Remainder;
 use domain::note::Note;
+use domain::promotion::SaleLimit;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
 use domain::waiting::WaitingRequest;
 use domain::{Cause, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
@@ -57,6 +58,8 @@ pub enum Command {
         /// The fields that change.
         fields: Fields,
     },
+    /// Give a book's promotion, if it has one, the shop's limit on discounts.
+    LimitSale { item: ItemId, limit: Option<SaleLimit> },
     /// Advance an order by one fulfilment step. Repeated, it changes nothing.
     Advance {
         order: OrderId,
@@ -220,7 +223,7 @@ pub enum Reply {
     /// To [`Command::Give`].
     Given(TransferAnswer),
     /// To [`Command::Adjust`], [`Command::BookCount`], [`Command::ReceivePromised`], [`Command::TakeStock`],
-    /// [`Command::Set`], [`Command::Cover`], [`Command::Keep`], [`Command::Settle`] and [`Command::Note`].
+    /// [`Command::Set`], [`Command::LimitSale`], [`Command::Cover`], [`Command::Keep`], [`Command::Settle`] and [`Command::Note`].
     Adjusted(Result<(), AdjustError>),
     /// To [`Command::Advance`]: the valid sale of the order, with all its steps.
     Advanced(Result<RecordedSale, AdvanceError>),

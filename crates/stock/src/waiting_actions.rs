@@ -50,7 +50,7 @@ impl Shelf {
             WaitingAction::Fill { item, total } => Ok(service.fill(item, total)),
             WaitingAction::Receive { item, copies, delivery } => service.receive(item, copies, delivery),
             WaitingAction::WriteOff { item, remaining } => service.write_off(item, remaining),
-            WaitingAction::Release { day, pay_by_ms } => Ok(service.release(day, request.cents, pay_by_ms)),
+            WaitingAction::Release { day, pay_by_ms, .. } => Ok(service.release(day, request.cents, pay_by_ms)),
             WaitingAction::Recount { item, present } => Ok(service.recount(item, present)),
             WaitingAction::Refresh => Ok(Vec::new()),
         }

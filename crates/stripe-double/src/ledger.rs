@@ -20,6 +20,7 @@ pub(crate) struct Ledger {
     deadlines: BTreeSet<(u64, usize)>,
     refunds: Vec<Refund>,
     pub(crate) disputes: Vec<Dispute>,
+    pub(crate) is_live: bool,
 }
 
 impl Ledger {
@@ -33,6 +34,7 @@ impl Ledger {
             deadlines: BTreeSet::new(),
             refunds: Vec::new(),
             disputes: Vec::new(),
+            is_live: false,
         }
     }
 
@@ -87,6 +89,7 @@ impl Ledger {
         self.positions.insert(id.clone(), position);
         self.deadlines.insert((request.expires_ms, position));
         self.sessions.push(Session {
+            is_live: self.is_live,
             url: format!("{}{id}", self.page_url),
             id,
             account,

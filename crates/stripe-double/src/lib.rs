@@ -58,6 +58,11 @@ impl Double {
         self.server.url()
     }
 
+    /// Makes later sessions claim that they move real money. A shop issues no gift card for a test payment.
+    pub fn pretend_live_mode(&self) {
+        self.shared.api().ledger.is_live = true;
+    }
+
     /// Pays a session as its customer. Returns `false` if it is unknown, paid or expired.
     #[must_use]
     pub fn pay(&self, session: &str) -> bool {

@@ -59,7 +59,7 @@ impl Object for Session {
             "customer": null,
             "customer_email": self.email,
             "expires_at": self.expires_ms / 1_000,
-            "livemode": false,
+            "livemode": self.is_live,
             "locale": self.locale,
             "metadata": self.metadata,
             "mode": "payment",

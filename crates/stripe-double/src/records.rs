@@ -29,6 +29,8 @@ pub struct Session {
     /// The currency, in lower case.
     pub currency: String,
     pub state: SessionState,
+    /// Whether it claims to move real money.
+    pub is_live: bool,
     /// The address of its page.
     pub url: String,
     /// When it was created.

@@ -53,6 +53,8 @@ pub const LIST_BOOKS: &str = "/internal/books/list";
 pub const ARCHIVE_BOOKS: &str = "/internal/books/archive";
 /// Takes a [`PromotionRequest`](crate::promotion::PromotionRequest), and returns the new states of its books.
 pub const PROMOTIONS: &str = "/internal/books/sale-prices";
+/// Gives all open promotions a [`SaleLimit`](domain::promotion::SaleLimit), or none, and returns how many that has changed.
+pub const SALE_LIMIT: &str = "/internal/books/sale-limit";
 /// Takes a [`PriorPriceRequest`](crate::promotion::PriorPriceRequest), and returns a price for each known book.
 pub const PRIOR_PRICES: &str = "/internal/books/prior-prices";
 /// Returns the [`SampleCounts`](crate::item::SampleCounts).

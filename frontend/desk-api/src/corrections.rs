@@ -31,6 +31,9 @@ pub(crate) struct NewInvoice {
     recipient: Option<String>,
     /// The customer's VAT number; empty to remove it.
     vat_number: Option<String>,
+    /// For an American shop: whether the books went to the recipient's address, whose state and ZIP code then decide the tax. By default,
+    /// they did if the old invoice named the address for which it was taxed.
+    is_delivery_address: Option<bool>,
     /// The lines whose tax rate should change.
     #[serde(default)]
     rates: Vec<NewRate>,
@@ -128,7 +131,7 @@ pub(super) async fn reissue(
     number: Path<String>,
     Json(body): Json<NewInvoice>,
 ) -> ApiResult {
-    let NewInvoice { replaces, recipient, vat_number, rates, exemption, reason } = body;
+    let NewInvoice { replaces, recipient, vat_number, is_delivery_address, rates, exemption, reason } = body;
     let rates = rates
         .iter()
         .map(|rate| rate.percent.parse().map(|percent| (ItemId(rate.item), percent)))
@@ -141,7 +144,15 @@ pub(super) async fn reissue(
     correct(
         &shop,
         &number,
-        Correction::Reissue(InvoiceChanges { replaces, recipient, vat_number, rates, exemption, reason }),
+        Correction::Reissue(InvoiceChanges {
+            replaces,
+            recipient,
+            vat_number,
+            is_delivery_address,
+            rates,
+            exemption,
+            reason,
+        }),
         &by,
     )
     .await

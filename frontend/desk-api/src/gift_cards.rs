@@ -9,6 +9,7 @@ use actix_web::HttpRequest;
 use actix_web::web::Path;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceId, BalanceRefusal, CardOrigin, DrawId};
+use domain::balance::{BlockReason, Purpose};
 use domain::gift_card::CardCode;
 use domain::money::check_price;
 use domain::{Money, Problem, ProblemKind};
@@ -18,6 +19,7 @@ use serve::clock;
 use serve::endpoint::{Endpoint, at};
 use serve::input::Json;
 use shop::Shop;
+use shop::gift_cards::NewCard;
 use utoipa::ToSchema;
 use uuid::Uuid;
 use web::bearer::ManagerToken;
@@ -93,6 +95,8 @@ pub(crate) struct NewGiftCard {
     /// Why it is issued: `sold`, `store-credit` or `replacement`.
     #[schema(value_type = String, pattern = "^(sold|store-credit|replacement)$")]
     origin: CardOrigin,
+    /// The card's own code, with 12 to 64 letters and digits. Without it, the shop makes one.
+    code: Option<String>,
 }
 
 /// The code that a customer shows.
@@ -176,13 +180,22 @@ fn cents(shop: &Shop, field: &'static str, cents: u32) -> Result<u64, Problem> {
 async fn issue(
     ManagerToken(shop, by): ManagerToken,
     request: HttpRequest,
-    Json(NewGiftCard { amount_cents, origin }): Json<NewGiftCard>,
+    Json(NewGiftCard { amount_cents, origin, code }): Json<NewGiftCard>,
 ) -> ApiResult {
     let cents = cents(&shop, "amount_cents", amount_cents)?;
     if !CardOrigin::BY_HAND.contains(&origin) {
         return Err(Problem::invalid("origin", "origin must be sold, store-credit or replacement.").into());
     }
-    let card = shop.gift_cards.issue(cents, origin, &key(&request, &by)?, &by).await.map_err(Problem::from)?;
+    let own_code = code
+        .as_deref()
+        .map(CardCode::from_own)
+        .transpose()
+        .map_err(|error| Problem::invalid("code", format!("{error}.")))?;
+    let card = shop
+        .gift_cards
+        .issue(NewCard { cents, origin, own_code }, &key(&request, &by)?, &by)
+        .await
+        .map_err(Problem::from)?;
     Ok(respond(&DeskGiftCard { code: Some(card.code.reveal()), ..changed(&shop, card.id).await? }, false))
 }
 
@@ -199,7 +212,7 @@ async fn spend(
 ) -> ApiResult {
     let (cents, key) = (cents(&shop, "amount_cents", payment.amount_cents)?, key(&request, &by)?);
     let id = load(&shop, &id).await?.id;
-    let draw = shop.gift_cards.spend(id, cents, &key, &by).await.map_err(Problem::from)?;
+    let draw = shop.gift_cards.take(id, cents, Purpose::Counter, &key, &by).await.map_err(Problem::from)?;
     Ok(respond(&DeskGiftCard { payment: Some(draw.0.to_string()), ..changed(&shop, id).await? }, false))
 }
 
@@ -215,9 +228,14 @@ async fn refund(
 }
 
 async fn block(ManagerToken(shop, by): ManagerToken, id: Path<String>, Json(block): Json<GiftCardBlock>) -> ApiResult {
-    let id = load(&shop, &id).await?.id;
-    shop.gift_cards.set_blocked(id, block.blocked, &by).await.map_err(Problem::from)?;
-    Ok(respond(&changed(&shop, id).await?, false))
+    let (cards, card) = (&shop.gift_cards, load(&shop, &id).await?);
+    let result = if block.blocked {
+        cards.block(&card, BlockReason::Lost, &by).await
+    } else {
+        cards.unblock(card.id, &by).await
+    };
+    result.map_err(Problem::from)?;
+    Ok(respond(&changed(&shop, card.id).await?, false))
 }
 
 fn example() -> DeskGiftCard {

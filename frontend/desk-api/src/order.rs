@@ -66,7 +66,7 @@ async fn advance(
             Err(not_allowed("The customer has withdrawn from the whole order. Cancel it."))
         }
         Some(StepObstacle::Warning(Warning::PaymentInDoubt)) => Err(not_allowed(
-            "This order's online payment is disputed or partly refunded. Review the order at the desk.",
+            "The online payment for this order or its gift card is disputed or refunded. Review the order at the desk.",
         )),
         Some(StepObstacle::Warning(Warning::LostCopies)) => Err(not_allowed(
             "A copy needed for this order was missing from the shelf. Count that book again, or \

@@ -170,8 +170,9 @@ fn done(texts: Texts, query: &BookQuery) -> Option<Notice> {
     let text = match query.done.as_deref()? {
         "price" => texts.desk_books().price_set(),
         "count" => return Some(count_notice(texts, query.counted?, query.ordered?)),
-        "promise" if query.counted < query.ordered => return Some(Notice::refusal(texts.desk_waiting().promise_too_small())),
-        "promise" => texts.desk().saved(),
+        "promise" if query.counted < query.ordered => {
+            return Some(Notice::refusal(texts.desk_waiting().promise_too_small()));
+        }
         "counted-before" => texts.desk_books().counted_before(),
         "difference" => texts.desk_books().stock_changed(),
         "received-and-back" => texts.desk_books().received_and_back(),
@@ -179,7 +180,7 @@ fn done(texts: Texts, query: &BookQuery) -> Option<Notice> {
         "bring-back" => return Some(Notice::done(archive::Action::BringBack.result(texts, 1))),
         "cover" => texts.desk_books().cover_set(),
         "no-cover" => texts.desk_books().cover_removed(),
-        "saved" => texts.desk().saved(),
+        "saved" | "promise" => texts.desk().saved(),
         "exists" => return Some(Notice::refusal(texts.desk_books().book_exists())),
         _ => return None,
     };
@@ -257,7 +258,8 @@ async fn apply(desk: &Desk, id: ItemId, change: Change, form: &BookChangeForm) -
         }
         Change::Count(counted) => {
             let count = BookCount::new(counted, form.expected);
-            describe_count(desk, id, "count", inventory.count_shelf(id, count, key?, form.force.is_some(), by).await?).await
+            describe_count(desk, id, "count", inventory.count_shelf(id, count, key?, form.force.is_some(), by).await?)
+                .await
         }
         Change::Promise(copies) => {
             describe_count(desk, id, "promise", inventory.promise(id, copies, form.expected, key?, by).await?).await
@@ -322,7 +324,7 @@ async fn render(
             count_typed: sent(ChangedValue::Count).unwrap_or_default(),
             promise_typed: sent(ChangedValue::Promise).unwrap_or_default(),
             is_promised: shelf.is_some_and(|shelf| shelf.is_promised),
-is_limited: state.stock_only.value,
+            is_limited: state.stock_only.value,
             count: shelf.map_or_else(|| state.count(), |shelf| shelf.for_sale),
             shelf,
             cover: cover_href(&found.value),

@@ -192,7 +192,8 @@ impl<'a> PromotionEditor<'a> {
             }
             Action::Undo => {
                 let invalid = |_| Problem::invalid("undo", self.desk.texts.desk_books().unreadable_form());
-                let changes = self.form.undo.parse::<Undo>().map_err(invalid)?.changes(&self.books);
+                let limit = self.settings.sale_limit(&self.desk.shop.currency);
+                let changes = self.form.undo.parse::<Undo>().map_err(invalid)?.changes(&self.books, limit);
                 let count = self.desk.shop.stock.inventory.set_promotions(changes, who).await?.len();
                 Ok(see_other(&format!("{}&done=undo&count={count}", self.href())))
             }

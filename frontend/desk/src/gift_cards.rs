@@ -18,6 +18,7 @@ use domain::note::Note;
 use domain::{IdempotencyKey, Problem};
 use serde::Deserialize;
 use settings::Setting;
+use shop::gift_cards::NewCard;
 use std::collections::BTreeSet;
 use text::Texts;
 use uuid::Uuid;
@@ -105,6 +106,7 @@ pub(crate) struct CardsForm {
     /// The amount that was in the field when the page asked whether it is right.
     confirmed_amount: String,
     origin: Option<CardOrigin>,
+    own_code: String,
     amounts: Option<String>,
 }
 
@@ -196,16 +198,25 @@ async fn find(desk: &Desk, typed: &str) -> Result<String, FormRefusal> {
 async fn issue(desk: &Desk, form: &mut CardsForm) -> Result<String, FormRefusal> {
     let cents = read_amount(desk.texts, &desk.shop.currency, &form.amount)?;
     let large_cents = if has_decimals(&desk.shop.currency) { LARGE_CENTS } else { LARGE_WHOLE_CENTS };
-    if cents > large_cents && form.confirmed_amount != form.amount {
+    let words = desk.texts.desk_gift_cards();
+    let own_code = Some(form.own_code.trim()).filter(|text| !text.is_empty()).map(CardCode::from_own).transpose();
+    let own_code = own_code.map_err(|_| FormRefusal::invalid(words.invalid_own_code(CardCode::LENGTHS.start())))?;
+    // A card that a restore has lost can come back with its order. Under its own code, it is then still one card.
+    let may_be_second = desk.shop.gift_cards.is_frozen() && own_code.is_none();
+    let question = (cents > large_cents).then(|| words.large_amount(desk.money(cents))).into_iter();
+    let question: Vec<String> = question.chain(may_be_second.then(|| words.missing_card().into())).collect();
+    if !question.is_empty() && form.confirmed_amount != form.amount {
         form.confirmed_amount.clone_from(&form.amount);
-        return Err(FormRefusal::invalid(desk.texts.desk_gift_cards().large_amount(desk.money(cents))));
+        return Err(FormRefusal::invalid(question.join(" ")));
     }
     let origin = form.origin.filter(|origin| CardOrigin::BY_HAND.contains(origin));
     let (origin, key) = origin.zip(form.key.parse::<Uuid>().ok()).ok_or_else(|| FormRefusal::incomplete(desk.texts))?;
-    let card = desk.shop.gift_cards.issue(cents, origin, &IdempotencyKey::fresh(key), desk.who()).await;
-    let card = card.map_err(|error| FormRefusal::new(desk, error))?;
     // The key leads to the code only for this member of staff.
-    Ok(format!("{PATH}/{}?key={key}", card.id))
+    let query = if own_code.is_some() { "done=issue".into() } else { format!("key={key}") };
+    let card =
+        desk.shop.gift_cards.issue(NewCard { cents, origin, own_code }, &IdempotencyKey::fresh(key), desk.who()).await;
+    let card = card.map_err(|error| FormRefusal::new(desk, error))?;
+    Ok(format!("{PATH}/{}?{query}", card.id))
 }
 
 async fn sell_online(desk: &Desk, typed: &str) -> Result<String, FormRefusal> {

@@ -3,11 +3,17 @@
 use crate::{Setting, ShopSettings};
 use domain::customer::Country;
 use domain::money::smallest_coin;
+use domain::promotion::SaleLimit;
 use domain::promotion::{DiscountCap, PromotionRules};
 use pricing::{DiscountRules, is_in_eu};
 
-/// The values of [`Setting::FixedPrices`]: no cap, or the highest discount in percent.
-pub const FIXED_PRICE_CHOICES: [&str; 3] = ["none", "5", "0"];
+/// Reads a value of [`Setting::FixedPrices`]: the highest discount in percent, or `none`.
+pub(crate) fn parse_cap(text: &str) -> Option<DiscountCap> {
+    match text.trim_end_matches('%').trim() {
+        "none" | "100" => Some(DiscountCap(None)),
+        percent => percent.parse().ok().filter(|percent| *percent < 100).map(|percent| DiscountCap(Some(percent))),
+    }
+}
 
 /// The countries of the European Economic Area outside the EU, which apply its rules on prices too.
 const EEA: [&str; 3] = ["IS", "LI", "NO"];
@@ -23,10 +29,11 @@ pub fn usual_cap(country: Option<Country>) -> DiscountCap {
 
 impl ShopSettings {
     pub fn discount_cap(&self) -> DiscountCap {
-        match self.text(Setting::FixedPrices) {
-            "" => usual_cap(self.country()),
-            percent => DiscountCap(percent.parse().ok()),
-        }
+        parse_cap(self.text(Setting::FixedPrices)).unwrap_or_else(|| usual_cap(self.country()))
+    }
+
+    pub fn sale_limit(&self, currency: &str) -> Option<SaleLimit> {
+        self.discount_cap().for_sales(smallest_coin(currency))
     }
 
     pub fn promotion_rules(&self) -> PromotionRules {

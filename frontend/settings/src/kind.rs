@@ -36,6 +36,8 @@ pub enum Kind {
     /// The days after which something happens; by default it never does.
     OptionalDays,
     Copies(u32),
+    /// The highest discount in percent.
+    DiscountCap,
     /// A period that documents depend on. Settings with one outside its range can't be read at all.
     Period(u8, RangeInclusive<u8>),
     /// Up to this many bytes that the shop writes itself. The form of the settings refuses them.
@@ -75,6 +77,9 @@ impl Kind {
                 parse_days(text).is_none().then(|| texts.desk_payments().invalid_days(MAX_DAYS))
             }
             Self::Copies(_) => parse_copies(text).is_none().then(|| texts.desk_fakes().invalid_copies().into()),
+            Self::DiscountCap => {
+                crate::discounts::parse_cap(text).is_none().then(|| texts.desk_discounts().invalid_cap().into())
+            }
             Self::Period(_, range) => {
                 let is_valid = typed::number::<u8>(text).is_some_and(|number| range.contains(&number));
                 (!is_valid).then(|| texts.desk_documents().no_period(range.start(), range.end()))

@@ -9,6 +9,7 @@ use crate::{Setting, ShopSettings};
 use std::collections::BTreeMap;
 use text::Texts;
 
+pub use crate::tax_rates::line::{ORIGIN, UNTAXED_DELIVERY};
 pub use tax::{NEW_CLASS, nationwide_rate};
 
 /// The value of [`Column::Goods`] for a rate that is limited to books.
@@ -54,6 +55,10 @@ pub enum Column {
     Reason,
     /// The first day of the rate.
     Start,
+    /// Whose ZIP code decides the rate in a state: empty for the customer's, or [`ORIGIN`].
+    TaxedAddress,
+    /// Empty if the state taxes the delivery charge, or [`UNTAXED_DELIVERY`].
+    DeliveryTax,
     Mail,
     Language,
     Text,
@@ -80,6 +85,8 @@ impl Column {
             Self::Rate => "rate",
             Self::Reason => "reason",
             Self::Start => "start",
+            Self::TaxedAddress => "taxed_address",
+            Self::DeliveryTax => "delivery_tax",
             Self::Mail => "mail",
             Self::Language => "language",
             Self::Text => "text",
@@ -181,7 +188,16 @@ impl Table {
                 Column::FreeFrom,
                 Column::PostalCodes,
             ],
-            Self::Tax => &[Column::Place, Column::Class, Column::Rate, Column::Reason, Column::Start, Column::NewClass],
+            Self::Tax => &[
+                Column::Place,
+                Column::Class,
+                Column::Rate,
+                Column::Reason,
+                Column::Start,
+                Column::NewClass,
+                Column::TaxedAddress,
+                Column::DeliveryTax,
+            ],
             Self::Suppliers => &[Column::Name, Column::Email, Column::CutOff, Column::WorkingDays],
             Self::Mails => &[Column::Mail, Column::Language, Column::Text],
         }

@@ -1,7 +1,6 @@
 //! The list of the settings. Forms, checks and typed values follow from it.
 
 use crate::accepted_payments::STAFF;
-use crate::discounts::FIXED_PRICE_CHOICES;
 use crate::kind::{self, Kind, LINE, PARAGRAPH, TABLE};
 use crate::returns::STATUTORY_DAYS;
 use crate::{EVERYONE, SettingsSection, ShopSettings, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN, typed};
@@ -149,7 +148,7 @@ settings! {
     Prepayment: "prepayment", Tick(SettingsSection::Payment) => takes_prepayment,
         desk_discounts.prepayment, desk_discounts.prepayment_hint;
     /// The highest discount on new books; empty for that of the shop's country.
-    FixedPrices: "fixed_prices", Choice(&FIXED_PRICE_CHOICES), desk_discounts.fixed_prices, desk_discounts.fixed_prices_hint;
+    FixedPrices: "fixed_prices", DiscountCap, desk_discounts.fixed_prices, desk_discounts.fixed_prices_hint;
     /// Not empty once the shop has had a discount code, so that the checkout of other shops need not read the codes.
     HasCodes: "has_codes", Internal(LINE), desk_discounts.codes;
     /// Not empty once the shop has issued a gift card.

@@ -6,13 +6,15 @@ mod counter;
 mod keys;
 pub mod report;
 
-pub use counter::{CounterError, IssuedCard};
+pub use counter::{CounterError, IssuedCard, NewCard};
 pub use keys::CodeKeys;
 
+use crate::common::change_record::ChangeRecord;
 use crate::common::currency::Currency;
 use crate::common::guesses::Guesses;
 use crate::common::internal_setting::save_internal_setting;
 use crate::system::restore_notice::RestoreNotice;
+use domain::balance::Purpose;
 use domain::balance::{Balance, BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::gift_card::{CardCode, CodeEnding};
 use domain::waiting::AwaitedLine;
@@ -76,7 +78,9 @@ pub struct GiftCards {
     settings: Arc<SettingsStore>,
     currency: Arc<Currency>,
     restore: Option<RestoreNotice>,
-    guesses: Guesses,
+    changes: ChangeRecord,
+    /// Also at discount codes.
+    pub(crate) guesses: Guesses,
 }
 
 impl GiftCards {
@@ -94,6 +98,7 @@ impl GiftCards {
             settings: Arc::clone(settings),
             currency: Arc::clone(currency),
             restore,
+            changes: ChangeRecord::new(Arc::clone(catalogs)),
             guesses: Guesses::new(),
         }
     }
@@ -103,14 +108,15 @@ impl GiftCards {
         self.restore.as_ref().is_some_and(RestoreNotice::is_open)
     }
 
-    /// Looks up the code that a customer has typed.
-    pub async fn find(&self, typed: &str, from: Address) -> Result<FoundCard, CardError> {
+    /// Looks up the code that a customer has typed. `from` is `None` for a program with a token.
+    pub async fn find(&self, typed: &str, from: Option<Address>) -> Result<FoundCard, CardError> {
         let code: CardCode = typed.parse().map_err(|_| BalanceRefusal::Unknown)?;
         let id = self.keys.card_id(&code);
-        self.guesses.count(id, from)?;
+        self.guesses.count(typed, from)?;
         let BalanceStates { balances, is_available } = self.states(&[id]).await.map_err(|_| CardError::Unavailable)?;
         let balance = balances.get(&id).copied().unwrap_or_default();
         let card = balance.card().ok_or(BalanceRefusal::Unknown)?;
+        self.guesses.forgive(typed, from);
         Ok(FoundCard { id, ending: card.ending, balance, is_available })
     }
 
@@ -141,8 +147,9 @@ impl GiftCards {
         &self,
         request: &BalanceRequest,
     ) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
-        let has = |is_match: fn(&BalanceChange) -> bool| request.changes.iter().any(|(_, change)| is_match(change));
-        if self.is_frozen() && has(|change| matches!(change, BalanceChange::Take { .. })) {
+        // Staff have to be able to put the cards right.
+        let spends = |(_, change): &(BalanceId, BalanceChange)| matches!(change, BalanceChange::Take { purpose, .. } if !matches!(purpose, Purpose::LostInRestore | Purpose::Revocation));
+        if self.is_frozen() && request.changes.iter().any(spends) {
             let detail =
                 "Gift cards are frozen since the shop was restored. An administrator has to read the notice on Today.";
             return Err(Problem::definite(503, ProblemKind::BalancesUnavailable, detail));

@@ -119,7 +119,7 @@ impl Shop {
             browse: browse.clone(),
             settings: Arc::clone(&settings),
         });
-        let queues = Arc::new(Queues::new(&reader, Arc::clone(catalogs)));
+        let queues = Arc::new(Queues::new(&reader, Arc::clone(catalogs), &currency));
         let on_order = OnOrder::new(store, Arc::clone(&settings));
         let inventory = Inventory::new(clients, browse.clone(), Arc::clone(&queues), on_order.clone());
         let visitor_limits = Arc::new(VisitorLimits::new(Arc::clone(&reader), secret));
@@ -213,6 +213,9 @@ impl Shop {
         task::spawn(async move { shop.people.staff.sign_outs.keep_current().await });
         task::spawn(Arc::clone(&self.orders).run_outbox());
         task::spawn(self.till.clone().keep_finishing());
+        task::spawn(
+            self.stock.inventory.clone().keep_sales_lawful(Arc::clone(&self.settings), Arc::clone(&self.currency)),
+        );
         task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.stock.on_order.clone()));
         task::spawn(self.books.sourcing.clone().keep_lists_current(Arc::clone(&self.buying.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());

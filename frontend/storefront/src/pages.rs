@@ -126,6 +126,7 @@ fn purchases() -> Vec<Endpoint> {
             .read(cart::show)
             .post(cart::change)
             .example("token=x&was-4294967000=1&quantity-4294967000=2&next=%2Fcheckout"),
+        page_at("/cart/code").read(cart::back).post(cart::enter_code).example("code=x"),
         page_at("/cart/items").read(cart::back).post(cart::add).example("token=x&item=4294967000&quantity=1"),
         page_at("/cart/items/{item}").read(cart::back).post(cart::set).example("token=x&quantity=1&was=2"),
         page_at("/cart/items/{item}/remove").read(cart::back).post(cart::remove).example("token=x&was=2"),
@@ -137,6 +138,11 @@ fn purchases() -> Vec<Endpoint> {
         page_at("/orders").read(orders::list).post(order_lookup::find).example("number=1&email=nobody%40example.org"),
         page_at("/orders/{id}").read(order::order),
         page_at("/orders/{id}/cart").read(refill::back).post(refill::submit).example("cancel=yes"),
+        page_at("/orders/{id}/gift-card")
+            .read(refill::back)
+            .post(order::forms::pay_with_card)
+            .example("gift_card=x&form=1"),
+        page_at("/orders/{id}/keep").read(refill::back).post(order::forms::keep).example("dates=1"),
         page_at("/orders/{id}/cancel")
             .read(withdrawal::show_cancel)
             .post(withdrawal::cancel)

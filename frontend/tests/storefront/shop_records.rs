@@ -74,7 +74,7 @@ async fn write(shop: &Shop, kind: Kind, key: usize, value: Option<u8>) {
             let name = parse(name(key));
             let Some(percent) = value else { return drop(shop.buying.codes.delete(&name).await.expect("deleted")) };
             let (benefit, scope, (minimum, days)) = (Benefit::Percent(percent), Scope::Everything, Default::default());
-            let code = DiscountCode { name, benefit, scope, minimum, days, max_uses: None };
+            let code = DiscountCode { balance: None, name, benefit, scope, minimum, days, max_uses: None };
             shop.buying.codes.save(&code, Some(&code.name), None).await.expect("saved");
         }
         Kind::Publisher => {

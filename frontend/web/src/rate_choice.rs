@@ -19,11 +19,15 @@ pub struct RateChoice<'a> {
     pub contents: Contents,
     /// The name that the form has sent; empty if it has sent none.
     pub sent: &'a str,
+    /// The rate that the form's page would have chosen by itself. If that is the one sent, the customer has made no choice.
+    pub sent_default: &'a str,
+    pub goods_cents: u64,
     /// From which price of the goods a discount code makes every rate free.
     pub free_from: Option<Money>,
 }
 
 /// A rate as a radio button.
+#[expect(clippy::struct_excessive_bools, reason = "each shows a part of the option")]
 pub struct RateOption {
     pub name: String,
     /// Its usual time and its free delivery, or why it can't be chosen.
@@ -33,14 +37,31 @@ pub struct RateOption {
     pub has_time: bool,
     pub is_available: bool,
     pub is_chosen: bool,
+    pub is_default: bool,
 }
 
 impl RateChoice<'_> {
-    /// The shipment that the page shows: at the form's rate if that applies, or else at the first one that does.
+    /// The shipment that the page shows: at the customer's rate if that applies, or else at the default.
     pub fn shipment(&self) -> Result<Shipment, NoDelivery> {
         let choose = |name| self.settings.delivery().choose(self.destination.clone(), self.contents, name);
-        let shipment = choose(Some(self.sent)).or_else(|_| choose(None))?;
+        let chosen = Some(self.sent).filter(|sent| *sent != self.sent_default).and_then(|sent| choose(Some(sent)).ok());
+        let shipment = chosen.map_or_else(|| choose(self.default_name()), Ok)?;
         Ok(Shipment { tariff: self.with_code(&shipment.tariff), ..shipment })
+    }
+
+    /// Whether the form's rate was only its page's default, and the address now has another one.
+    pub fn has_new_default(&self) -> bool {
+        !self.sent.is_empty()
+            && self.sent == self.sent_default
+            && self.default_name().is_some_and(|name| name != self.sent)
+    }
+
+    /// The first rate that applies, unless a local one is cheaper.
+    fn default_name(&self) -> Option<&str> {
+        let rates = self.settings.delivery().to(self.destination.country);
+        let offered = rates.filter(|rate| rate.limit(&self.destination, self.contents).is_none());
+        let candidates = offered.enumerate().filter(|(position, rate)| *position == 0 || !rate.postal_codes.is_empty());
+        candidates.min_by_key(|(_, rate)| rate.tariff.price_for(self.goods_cents)).map(|(_, rate)| rate.name.as_str())
     }
 
     fn with_code(&self, tariff: &Tariff) -> Tariff {
@@ -80,6 +101,7 @@ impl RateChoice<'_> {
                 has_time: limit.is_none() && self.settings.delivery_time(rate.country, rate.days, texts).is_some(),
                 is_available: limit.is_none(),
                 is_chosen: chosen.as_ref() == Some(&rate.name),
+                is_default: self.default_name() == Some(&rate.name),
             }
         };
         let rates = self.settings.delivery().to(self.destination.country);

@@ -139,6 +139,11 @@ pub async fn limited_buyer(request: &HttpRequest) -> Option<Address> {
     seller(request).await.is_err().then(|| address(request))
 }
 
+/// Returns the address by which guesses at codes are limited; `None` for a program with a token.
+pub async fn guesser(request: &HttpRequest) -> Option<Address> {
+    seller(request).await.is_err().then(|| address(request))
+}
+
 /// Notices a proxy that is not trusted, by a request of staff that has come through it.
 pub fn learn_from_staff(request: &HttpRequest) {
     if let Some(addresses) = shared_addresses(request) {

@@ -1,8 +1,10 @@
 //! Gift cards, store credit and codes with limited uses. `../shop/gift_cards.rs` has races and faults.
 
+pub(crate) mod chargebacks;
 mod counter;
 mod paying;
-mod selling;
+mod second_orders;
+pub(crate) mod selling;
 
 use crate::small_shop;
 use tests::online::PayingShop;

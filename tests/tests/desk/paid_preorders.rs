@@ -6,6 +6,8 @@ use crate::{replicated_shop, small_shop};
 use futures::future::join_all;
 use reqwest::Method;
 use serde_json::{Value, json};
+use tests::counter::{Clerk, list_of, wait_for_stock};
+use tests::hidden;
 use tests::online::{Money, PayingShop};
 use tests::service::{Service, ada, until_status};
 use tests::special_orders::{BADGER, COMMA, LEDGER, SUPPLIERS, in_days, number_in, receives, waits_for};
@@ -163,5 +165,98 @@ async fn sixty_four_guests_get_twenty_five_signed_copies() {
     visitors[0].wait_for_copies(1, 1).await;
     guest(64).await.has_status(201);
     service.submits("/desk/books/1/edit", &[("on_sale", &in_days(0))]).await;
+    receives(&service, &[LEDGER; 25]).await;
+    wait_for_stock(&service.shop, &[0]).await;
     service.mail("guest64@example.org", "has arrived at the shop").await;
+}
+
+/// Starts a shop that has been promised five signed copies of book 5, which has the ISBN of book 1. Three are pre-ordered.
+async fn with_signed_edition() -> (Service, Vec<PlacedOrder>) {
+    let stock = format!(
+        "id,isbn,sku,title,topic,price,units,on_sale\n1,{LEDGER},,Ordinary,novels,24,2,\n5,{LEDGER},S-1,Signed,novels,30,5,{}\n",
+        in_days(30)
+    );
+    let service = Service::start_with_stock(small_shop(), &stock).await;
+    service.submits("/desk/books/5/edit", &[("stock_only", "yes")]).await;
+    let mut orders = Vec::new();
+    for name in ["ann", "bo", "cy"] {
+        orders.push(placed(&service, &waits_for(&service, name, 5, "on-receipt", 201).await).await);
+    }
+    (service, orders)
+}
+
+#[tokio::test]
+async fn a_late_edition_is_neither_sold_nor_released_until_it_is_received() {
+    let (service, _) = with_signed_edition().await;
+    service.submits("/desk/books/5/edit", &[("on_sale", &in_days(0))]).await;
+    assert!(service.shop.customer().buys(5, 1).await.is_err());
+    service.shows("/desk/today", "whose promised copies haven’t been received").await;
+    let till = Clerk::new(service.desk.clone(), "hand-over").await;
+    till.scans(&["S-1"]).await.has_text(&["recorded as still to come"]);
+    waits_for(&service, "di", 5, "on-receipt", 201).await;
+    service.counts("Awaiting stock", 4).await;
+
+    // The ISBN alone would mean the ordinary edition.
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    let page = clerk.scans(&[LEDGER; 5]).await;
+    clerk.books(&list_of(&page)).await;
+    wait_for_stock(&service.shop, &[2, 1]).await;
+    let list = list_of(&clerk.presses(&page, "choose 5").await);
+    for _ in 0..2 {
+        clerk.books(&list).await;
+    }
+    service.mail("di@example.org", "has arrived at the shop").await;
+    wait_for_stock(&service.shop, &[2, 1]).await;
+}
+
+#[tokio::test]
+async fn undoing_a_short_delivery_brings_the_promise_back() {
+    let (service, orders) = with_signed_edition().await;
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    let page = clerk.scans(&["S-1"; 2]).await;
+    page.has_text(&["5 promised", "Customers have pre-ordered 3"]);
+    let received = clerk.books(&list_of(&page)).await;
+    received.has_text(&["Fewer copies have come than customers have pre-ordered"]);
+    let missing = async || {
+        let orders = join_all(orders.iter().map(|order| PlacedOrder::from_link(&service, &order.link))).await;
+        orders.iter().map(|order| order.json["awaited"][0]["missing"].as_u64()).collect::<Vec<_>>()
+    };
+    assert_eq!(missing().await, [0, 0, 1].map(Some));
+
+    for _ in 0..2 {
+        clerk.presses(&received, "undo-receipt").await.has_status(200);
+    }
+    assert_eq!(missing().await, [0, 0, 0].map(Some));
+    wait_for_stock(&service.shop, &[2, 2]).await;
+    service.desk.wait_for_text("/desk/books/5", &["Still to come 5"]).await;
+}
+
+#[tokio::test]
+async fn a_customer_who_has_paid_is_asked_about_a_long_delay() {
+    let shop = start().await;
+    let service = &shop.service;
+    let order = preorder(service, &[2], ada(EMAIL), "online").await;
+    shop.pay(&order).await;
+    let postpone = async |days| {
+        let form = [("order", number_in(&order.desk)), ("day", &in_days(days))];
+        service.posts("/desk/to-order/titles/2?what=date", &form).await.has_status(200);
+    };
+    postpone(25).await;
+    service.mail(EMAIL, "The date we’re expecting your books has changed").await;
+    assert_lacks_wording(&shop.page(&order).await, &["Keep my order"]);
+
+    postpone(45).await;
+    service.mail(EMAIL, "whether you’d like to wait").await;
+    service.shows("/desk/today", "Delays not yet agreed to").await;
+    let page = service.shop.customer().opens(&order.link).await;
+    let dates = hidden(&page.has_text(&["Keep my order"]).text, "dates").expect("a form");
+    service.posts_as_guest(303, &format!("{}/keep", order.link), &[("dates", &dates)]).await;
+    assert_lacks_wording(&plain_text(&service.desk.opens("/desk/today").await.text), &["Delays not yet agreed to"]);
+
+    // The old page agrees to no later date.
+    postpone(90).await;
+    service.posts_as_guest(303, &format!("{}/keep", order.link), &[("dates", &dates)]).await;
+    service.shows(&order.desk, "They haven’t said yet whether they’ll wait").await;
+    order.submit(service, "/record", &[("what", "accept-delay"), ("before", "3")]).await;
+    assert_lacks_wording(&shop.page(&order).await, &["Keep my order"]);
 }

@@ -50,7 +50,8 @@ async fn gift_cards_are_frozen_until_the_notice_is_read() {
     let card = GiftCard::issue(shop, 5000).await;
     card.spend(shop, "kept", 1000).await.has_status(200);
     let file = back_up(shop).await;
-    card.spend(shop, "lost", 4000).await.has_status(200);
+    card.spend(shop, "lost", 2500).await.has_status(200);
+    let missing = GiftCard::issue(shop, 700).await;
     shop.closes().await;
     restore(shop, &[&file]).await;
     shop.opens().await;
@@ -61,6 +62,17 @@ async fn gift_cards_are_frozen_until_the_notice_is_read() {
     card.spend(shop, "frozen", 1).await.is_problem(503, "balances-unavailable");
     let with_card = order_body(&[(1, 1)], &[&card]);
     send_order(&shop.customer(), "frozen", &with_card).await.is_problem(503, "balances-unavailable");
+
+    let key = ("key", "00000000-0000-4000-8000-000000000001");
+    for _ in 0..2 {
+        service.submits(&card.desk(), &[("what", "spend-lost"), key, ("amount", "25")]).await;
+    }
+    card.wait_for_balance(shop, 1500).await;
+    let issue = [("what", "issue"), key, ("amount", "7"), ("origin", "replacement")];
+    service.posts("/desk/gift-cards", &issue).await.has_status(422).has_text(&["enter its own code"]);
+    service.submits("/desk/gift-cards", &[&issue[..], &[("own_code", &missing.code)]].concat()).await;
+    assert_eq!(GiftCard::from_code(shop, &missing.code).await.id, missing.id);
+
     service.submits("/desk/restore/dismiss", &[]).await;
     assert_eq!(order(shop, 201, &with_card).await.integer("/gift_card_cents"), 1070);
 }

@@ -1,6 +1,7 @@
 //! Numbered pages of the books that are offered and of those that are archived, for staff.
 
 use super::books::{states, texts, words_as_json};
+use domain::promotion::SaleLimit;
 use domain::shelf::ShelfKey;
 use domain::{ItemId, ItemState};
 use sql::{Data, all, only, read_json};
@@ -17,6 +18,8 @@ const MATCHING: &str =
     "select state from item where id > ?1 and words <> '' and (?2 = '' or instr(lower(state), ?2) > 0)
     and not exists (select 1 from json_each(?3) where instr(item.words, value) = 0) order by id limit ?4";
 
+const WITH_SALE: &str = r#"select state from item where id > ?1 and instr(state, '"sale":') > 0 order by id limit ?2"#;
+
 /// Maximum books that are sorted without an index.
 const MAX_SORTED: u64 = 200_000;
 /// Books per query of those.
@@ -24,7 +27,7 @@ const PART: u32 = 2_000;
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[OFFERED, ARCHIVED, COUNT_ARCHIVED, MATCHING];
+pub(super) const STATEMENTS: &[&str] = &[OFFERED, ARCHIVED, COUNT_ARCHIVED, MATCHING, WITH_SALE];
 
 /// The states, as JSON, of a page of the books that are not archived, highest ids first.
 pub(crate) fn offered(from: &dyn Data, offset: u32, limit: u32) -> sql::Result<Vec<String>> {
@@ -39,6 +42,19 @@ pub(crate) fn archived(from: &dyn Data, question: &str, offset: u32, limit: u32)
 /// The number of archived books with every word of `question`.
 pub(crate) fn count_archived(from: &dyn Data, question: &str) -> sql::Result<u64> {
     only(from, COUNT_ARCHIVED, [words_as_json(question)], |row| row.get("titles"))
+}
+
+/// The books whose open promotions lack this limit.
+pub(crate) fn sales_with_other_limit(from: &dyn Data, limit: Option<SaleLimit>) -> sql::Result<Vec<ItemId>> {
+    let now_ms = serve::clock::now_ms();
+    let (mut items, mut after) = (Vec::new(), -1);
+    loop {
+        let books: Vec<ItemState> = all(from, WITH_SALE, (after, PART), |row| read_json(row, "state"))?;
+        let Some(last) = books.last() else { return Ok(items) };
+        after = i64::from(last.id.0);
+        let lacks_limit = |book: &&ItemState| book.open_promotion(now_ms).is_some_and(|sale| sale.limit != limit);
+        items.extend(books.iter().filter(lacks_limit).map(|book| book.id));
+    }
 }
 
 /// A page in any order, of all books or those of a shelf; `None` if too many books match.

@@ -47,7 +47,8 @@ impl UnpackedOrders {
             ordered: 0,
             is_promised: book.state.is_promised(today),
         };
-        let mut shelves: BTreeMap<ItemId, ShelfStock> = existing.map(|book| (book.state.id, without_orders(&book))).collect();
+        let mut shelves: BTreeMap<ItemId, ShelfStock> =
+            existing.map(|book| (book.state.id, without_orders(&book))).collect();
         // An order never becomes unpacked again, so only the remaining ones stay in the index.
         for item in shelves.keys() {
             self.by_book.remove(item);

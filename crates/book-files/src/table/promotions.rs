@@ -75,7 +75,7 @@ impl PromotionColumns {
         let day = |name| text(name).map(|text| day(text, layout)).transpose();
         let days = Days { first: day("sale_from")?, last: day("sale_until")? };
         // No export says what the book has cost in the last 30 days, so where that matters, pages strike nothing out.
-        let promotion = rules.promotion(reduced, days, reduced, self.now_ms);
+        let promotion = rules.promotion(reduced, days, reduced, smallest_coin(&self.currency), self.now_ms);
         if promotion.has_ended(self.now_ms) {
             return Ok(None);
         }

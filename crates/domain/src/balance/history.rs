@@ -1,9 +1,10 @@
 //! What has happened to a gift card, and its figures for a period.
 
-use super::{Balance, BalanceChange, BalanceEntry, BalanceId, CardOrigin, DrawId, DrawTotals, Purpose};
+use super::{Balance, BalanceChange, BalanceEntry, BalanceId, BlockReason, CardOrigin, DrawId, DrawTotals, Purpose};
+use crate::OperatorName;
 use crate::billing::signed;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{AddAssign, Range};
 
 /// A card with all its entries.
@@ -15,7 +16,7 @@ pub struct CardHistory {
     pub entries: Vec<BalanceEntry>,
 }
 
-/// An entry that has changed a card.
+/// An entry that has changed a card, or shown its code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Movement<'a> {
     pub entry: &'a BalanceEntry,
@@ -31,11 +32,12 @@ pub struct Movement<'a> {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct CardFigures {
     pub opening: i64,
+    /// Less the cards that were taken back, and the money that has only moved to a replacement.
     pub issued: i64,
     pub imported: i64,
     pub refunded: i64,
     pub spent: i64,
-    /// What was on cards when they were blocked, expired or revoked. Unblocking makes it smaller.
+    /// What was on cards when they were blocked or expired. Unblocking makes it smaller.
     pub written_off: i64,
     pub outstanding: i64,
 }
@@ -51,7 +53,7 @@ impl CardHistory {
             let totals = draws.entry(entry.change.draw()).or_default();
             balance.apply(entry, *totals);
             *totals = totals.after(entry.change);
-            if balance != before {
+            if balance != before || entry.change == BalanceChange::Reveal {
                 movements.push(Movement { entry, cents: value(&balance) - value(&before), balance });
             }
         }
@@ -61,8 +63,42 @@ impl CardHistory {
     /// The totals of a draw; zero unless it is a payment at the counter.
     pub fn counter_payment(&self, draw: DrawId) -> DrawTotals {
         let changes = self.entries.iter().map(|entry| entry.change);
-        let own = changes.filter(|change| change.draw() == Some(draw) && change.purpose() == Some(Purpose::Counter));
+        let is_by_hand =
+            |change: &BalanceChange| matches!(change.purpose(), Some(Purpose::Counter | Purpose::LostInRestore));
+        let own = changes.filter(|change| change.draw() == Some(draw)).filter(is_by_hand);
         own.fold(DrawTotals::default(), DrawTotals::after)
+    }
+
+    /// Why the card is blocked; `None` if it is not.
+    pub fn block_reason(&self) -> Option<BlockReason> {
+        self.latest_block(|_| true)
+    }
+
+    /// Why staff have blocked the card, whether or not its payment has gone back since.
+    pub fn block_by_staff(&self) -> Option<BlockReason> {
+        self.latest_block(|entry| !entry.by.is_anonymous())
+    }
+
+    fn latest_block(&self, counts: impl Fn(&BalanceEntry) -> bool) -> Option<BlockReason> {
+        let entries = self.entries.iter().filter(|entry| entry.revision > 0 && counts(entry));
+        entries.map(|entry| (entry.revision, entry.block_reason())).max()?.1
+    }
+
+    /// What money was taken for, also if it has come back.
+    pub fn purposes(&self) -> BTreeSet<Purpose> {
+        let takes = self.entries.iter().filter(|entry| matches!(entry.change, BalanceChange::Take { .. }));
+        takes.filter_map(|entry| entry.change.purpose()).collect()
+    }
+
+    /// Who has issued the card; anonymous if it was bought online.
+    pub fn issuer(&self) -> Option<&OperatorName> {
+        self.entries.iter().find(|entry| matches!(entry.change, BalanceChange::Open(_))).map(|entry| &entry.by)
+    }
+
+    /// The staff who have seen its code since.
+    pub fn viewers(&self) -> BTreeSet<&str> {
+        let entries = self.entries.iter().filter(|entry| entry.change == BalanceChange::Reveal);
+        entries.map(|entry| entry.by.as_str()).collect()
     }
 
     pub fn is_revoked(&self) -> bool {
@@ -83,14 +119,23 @@ impl CardHistory {
         let (outstanding, unusable) = division(times.end);
         let mut figures =
             CardFigures { opening, outstanding, written_off: unusable - unusable_before, ..CardFigures::default() };
+        let is_imported = self.balance.card().is_some_and(|card| card.origin == CardOrigin::Imported);
         for Movement { entry, cents, .. } in movements.iter().filter(|movement| times.contains(&movement.entry.at_ms)) {
             match entry.change {
-                BalanceChange::Open(card) if card.origin == CardOrigin::Imported => figures.imported += cents,
-                BalanceChange::Open(_) => figures.issued += cents,
-                BalanceChange::Take { purpose: Purpose::Revocation, .. } => figures.written_off -= cents,
+                BalanceChange::Open(_) | BalanceChange::Take { purpose: Purpose::Revocation, .. } if is_imported => {
+                    figures.imported += cents;
+                }
+                BalanceChange::Open(_)
+                | BalanceChange::Take { purpose: Purpose::Revocation | Purpose::Replacement(_), .. } => {
+                    figures.issued += cents;
+                }
                 BalanceChange::Take { .. } => figures.spent -= cents,
                 BalanceChange::Return { .. } => figures.refunded += cents,
-                BalanceChange::Refuse { .. } | BalanceChange::Block | BalanceChange::Unblock => (),
+                BalanceChange::Refuse { .. }
+                | BalanceChange::Block
+                | BalanceChange::BlockFor(_)
+                | BalanceChange::Unblock
+                | BalanceChange::Reveal => (),
             }
         }
         figures

@@ -4,6 +4,7 @@
 //! zero at every rate, in whatever parts it is done.
 
 use crate::sale::SoldLine;
+use crate::tax::TaxRate;
 use crate::tax::{Tax, Taxes};
 use crate::{ItemId, Money};
 use serde::{Deserialize, Serialize};
@@ -110,7 +111,7 @@ impl Taxes {
         delivery: Money,
     ) -> Amounts {
         let remaining = self.goods_by_rate(remaining);
-        let (taxes, weights): (Vec<_>, Vec<_>) = self.goods_by_rate(prices(parcel)).into_iter().unzip();
+        let (taxes, weights): (Vec<_>, Vec<_>) = self.delivery_weights(parcel).into_iter().unzip();
         let shares = divide(delivery.cents().into(), &weights, self.unit());
         let at_rate = |(tax, share): (Option<Tax>, u64)| {
             let price = remaining.get(&tax).copied().or((share > 0).then_some(0))? + share;
@@ -118,6 +119,18 @@ impl Taxes {
             Some(RateAmounts { tax, delivery: signed(share), net: signed(net), tax_cents: signed(tax_cents) })
         };
         Amounts { is_tax_added: self.is_added, rates: taxes.into_iter().zip(shares).filter_map(at_rate).collect() }
+    }
+
+    /// Each rate of a parcel, with its weight in the delivery.
+    fn delivery_weights(&self, parcel: &[SoldLine]) -> BTreeMap<Option<Tax>, u64> {
+        let mut weights = self.goods_by_rate(prices(parcel));
+        if self.is_delivery_untaxed && self.exemption.is_none() && !weights.is_empty() {
+            for weight in weights.values_mut() {
+                *weight = 0;
+            }
+            weights.insert(Some(TaxRate::ZERO.into()), 1);
+        }
+        weights
     }
 
     /// The cents of a price without tax, and those of its tax.

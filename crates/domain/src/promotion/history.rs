@@ -86,7 +86,7 @@ mod tests {
     #[test]
     fn an_earlier_sale_counts_on_its_days() {
         let (from_ms, until_ms) = (Some(NOW_MS - 14 * DAY_MS), Some(NOW_MS - 7 * DAY_MS));
-        let promotion = Promotion { price: price("18"), from_ms, until_ms, prior: None };
+        let promotion = Promotion { price: price("18"), from_ms, until_ms, prior: None, limit: None };
         assert_eq!([0, 23].map(|days| prior(Some(promotion), &[], days)), ["18.00", "20.00"]);
         assert_eq!(prior(None, &[(8 * DAY_MS, Former::Sale(Some(promotion)))], 0), "18.00");
         assert_eq!(prior(None, &[(15 * DAY_MS, Former::Sale(Some(promotion)))], 0), "20.00");

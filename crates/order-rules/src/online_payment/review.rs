@@ -4,10 +4,12 @@
 //! growing intervals while a refund or a dispute can change.
 
 use super::{is_disputed, pending_cents};
+use crate::balances::cards_in_circulation;
 use crate::tasks::is_completed;
 use domain::DAY_MS;
 use domain::booking::{Booking, Direction, Method};
 use domain::event::EventKind;
+use domain::gift_card::CardKey;
 use domain::online_payment::provider::{Refund, RefundState};
 use domain::online_payment::{Dispute, DisputeState, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
 use domain::order::Order;
@@ -49,7 +51,9 @@ pub fn due_ms(order: &Order) -> Option<u64> {
         matches!(event, PaymentEvent::RefundPending(_) | PaymentEvent::Refunded(_) | PaymentEvent::Disputed(_))
     });
     // A gift card can still be blocked when its payment goes back, so that is watched from the start.
-    let is_card_watched = order.buys_gift_card() && !order.has_test_payment() && news_ms.is_none();
+    let has_store_credit = cards_in_circulation(order).any(|key| key != CardKey::BOUGHT);
+    let is_card_watched =
+        (order.buys_gift_card() && news_ms.is_none() || has_store_credit) && !order.has_test_payment();
     let charge_ms = || last_ms(|event| matches!(event, PaymentEvent::Charged(_))).filter(|_| is_card_watched);
     let news_ms = news_ms.or_else(charge_ms)?;
     let age_ms = last_ms(|event| matches!(event, PaymentEvent::Reviewed(_))).unwrap_or(0).saturating_sub(news_ms);

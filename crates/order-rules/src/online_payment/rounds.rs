@@ -4,6 +4,9 @@
 //! The rounds follow from the release or the sale alone, so lost events are found again. One begins only after the provider has ended the one
 //! before, so at most one can be paid.
 
+use domain::MINUTE_MS;
+use domain::draw::BalanceEvent;
+use domain::event::EventKind;
 use domain::online_payment::{PAYMENT_WINDOW_MS, PaymentEvent};
 use domain::order::Order;
 
@@ -35,4 +38,19 @@ pub fn current_ms(order: &Order) -> Option<u64> {
 /// The time at which the order's present session ends, in Unix milliseconds.
 pub fn session_end_ms(order: &Order) -> Option<u64> {
     current_ms(order).or_else(|| order.pay_by_ms())
+}
+
+/// Whether another round could begin at this time, in Unix milliseconds. Its session must not last longer than a day.
+pub fn can_end_early(order: &Order, now_ms: u64) -> bool {
+    current_ms(order).is_some_and(|end_ms| Some(end_ms) < order.pay_by_ms() && end_ms + MINUTE_MS < now_ms + ROUND_MS)
+}
+
+/// Whether a gift card has paid a part since the last page was opened. If that page is paid all the same, the card gets a refund.
+pub(super) fn is_page_outdated(order: &Order) -> bool {
+    let latest = order.events.iter().rev().find_map(|event| match &event.kind {
+        EventKind::Online(event) => matches!(**event, PaymentEvent::Opened(_)).then_some(false),
+        EventKind::Balance(event) => matches!(**event, BalanceEvent::Drawn(draw) if draw.key.form != 0).then_some(true),
+        _ => None,
+    });
+    latest == Some(true)
 }

@@ -11,7 +11,8 @@
 //!    that is to be paid in the shop is closed too, and staff can record no payment before that.
 //! 6. The provider's refunds are listed before one is requested, and its key contains their number.
 //!
-//! For an order with [`rounds`], rules 1 to 4 hold for each round.
+//! For an order with [`rounds`], rules 1 to 4 hold for each round. A gift card that pays a part ends the round early, so that the
+//! next one asks for the rest.
 
 use super::review::{news, refund_event};
 use super::{automatic_refund, is_awaited, is_cleared, is_undecided, obstacles, open_refund, pending_cents, rounds};
@@ -124,7 +125,7 @@ pub fn next(order: &Order, call: Call, answer: Result<Answer, Failure>, now_ms: 
         }
         (Call::Find { cause, .. }, Ok(Answer::Search(_))) => PaymentStep::Retry(cause),
         (Call::Read(_), Ok(Answer::Session(Session { id, state: SessionState::Open { .. }, .. })))
-            if !is_awaited(order) =>
+            if !is_awaited(order) || rounds::is_page_outdated(order) && rounds::can_end_early(order, now_ms) =>
         {
             PaymentStep::Call(Call::Close(id))
         }

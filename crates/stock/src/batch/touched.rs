@@ -31,7 +31,9 @@ impl Touched {
                 self.items.insert(*item);
                 self.references.insert(reference.clone());
             }
-            Command::Set { item, .. } | Command::Cover { item, .. } => drop(self.items.insert(*item)),
+            Command::Set { item, .. } | Command::LimitSale { item, .. } | Command::Cover { item, .. } => {
+                self.items.insert(*item);
+            }
             Command::Advance { order, .. } | Command::CancelLines { order, .. } => drop(self.orders.insert(*order)),
             Command::UpdateWaiting { request, .. } => {
                 self.orders.insert(request.order);

@@ -80,7 +80,12 @@ impl BookForm<'_> {
             }
             BookField::StockOnly => set(Detail::StockOnly(!text.is_empty())),
             BookField::UnfixedPrice => set(Detail::UnfixedPrice(!text.is_empty())),
-            BookField::Id | BookField::Cover | BookField::Archived | BookField::Handle | BookField::Promotion | BookField::Promised => (),
+            BookField::Id
+            | BookField::Cover
+            | BookField::Archived
+            | BookField::Handle
+            | BookField::Promotion
+            | BookField::Promised => (),
         }
         Ok(())
     }

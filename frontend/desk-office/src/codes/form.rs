@@ -93,9 +93,15 @@ impl CodeForm {
         let max_uses =
             max_uses.transpose().map_err(|_| Error::in_field("max_uses", texts.desk_discounts().invalid_uses()));
         match (name, benefit, scope, minimum, days, max_uses) {
-            (Ok(name), Ok(benefit), Ok(scope), Ok(minimum), Ok(days), Ok(max_uses)) => {
-                Ok(DiscountCode { name, benefit, scope, minimum, days, max_uses: max_uses.map(u32::from) })
-            }
+            (Ok(name), Ok(benefit), Ok(scope), Ok(minimum), Ok(days), Ok(max_uses)) => Ok(DiscountCode {
+                name,
+                benefit,
+                scope,
+                minimum,
+                days,
+                max_uses: max_uses.map(u32::from),
+                balance: None,
+            }),
             (name, benefit, scope, minimum, days, max_uses) => {
                 let errors = [name.err(), benefit.err(), scope.err(), minimum.err(), days.err(), max_uses.err()];
                 Err(errors.into_iter().flatten().collect())

@@ -1,7 +1,6 @@
 //! A book's promotion in words, for the lists and pages of the desk.
 
 use desk::access::Desk;
-use domain::money::smallest_coin;
 use domain::promotion::Promotion;
 use domain::{ItemId, ItemState, Money};
 use pricing::PromotionDecision;
@@ -48,8 +47,8 @@ impl PromotionWords {
         // The regular price, the condition or the setting may have changed since the promotion was saved.
         if book.cost.value <= promotion.price {
             described.warning = Some(words.above_regular().into());
-        } else if promotion.price < settings.discount_cap().lowest_price(book, smallest_coin(&desk.shop.currency)) {
-            described.warning = Some(words.below_cap().into());
+        } else if promotion.price < book.lawful_price(promotion) {
+            described.warning = Some(words.below_cap(money(desk, book.lawful_price(promotion))));
         }
         Some(described)
     }

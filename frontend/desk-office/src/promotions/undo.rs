@@ -1,6 +1,7 @@
 //! What it takes to undo a change of promotions, as a text for an address. This module does no I/O.
 
 use domain::promotion::Promotion;
+use domain::promotion::SaleLimit;
 use domain::{ItemId, ItemState, Money, NotValid};
 use std::collections::BTreeMap;
 use std::{fmt, str::FromStr};
@@ -32,9 +33,13 @@ impl Undo {
     }
 
     /// Returns the changes for those books whose promotions are still as the form has left them.
-    pub(super) fn changes(mut self, books: &[ItemState]) -> Vec<PromotionChange> {
+    pub(super) fn changes(mut self, books: &[ItemState], limit: Option<SaleLimit>) -> Vec<PromotionChange> {
         let is_as_left = |item| books.iter().any(|book| book.id == item && book.sale.stamp.0 <= self.stamp_ms);
         self.changes.retain(|change| is_as_left(change.item));
+        self.changes
+            .iter_mut()
+            .filter_map(|change| change.promotion.as_mut())
+            .for_each(|promotion| promotion.limit = limit);
         self.changes
     }
 }
@@ -74,6 +79,7 @@ fn read_change(text: &str) -> Option<PromotionChange> {
     let promotion = match parts.get(2..)? {
         [] => None,
         [price, from, until, prior] => Some(Promotion {
+            limit: None,
             price: money(price)?,
             from_ms: from.parse().ok(),
             until_ms: until.parse().ok(),

@@ -28,7 +28,9 @@ fn field(texts: Texts, setting: Setting) -> Field {
         Kind::Table => Control::Lines(6),
         Kind::Page => Control::Lines(24),
         Kind::Tick(_) => Control::Tick,
-        Kind::Days(_) | Kind::OptionalDays | Kind::Copies(_) | Kind::Period(..) => Control::Keyboard("numeric"),
+        Kind::Days(_) | Kind::OptionalDays | Kind::Copies(_) | Kind::DiscountCap | Kind::Period(..) => {
+            Control::Keyboard("numeric")
+        }
     };
     Field { hint: setting.hint(texts), control, ..Field::new(setting.name(), setting.label(texts)) }
 }

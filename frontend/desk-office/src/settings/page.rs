@@ -18,7 +18,7 @@ use askama::Template;
 use desk::access::Desk;
 use desk::page::{DeskFrame, Notice, Section};
 use settings::accepted_payments::STAFF;
-use settings::discounts::{FIXED_PRICE_CHOICES, usual_cap};
+use settings::discounts::usual_cap;
 use settings::duties::Duty;
 use settings::proposals::Proposal;
 use settings::rows::Table;
@@ -32,7 +32,7 @@ use shop::orders::payment_provider::Status;
 use std::num::NonZeroU16;
 use std::time::Duration;
 use text::{Language, Link, Texts};
-use web::field::{Choice, ChoiceGroup, Control, Field, ungrouped};
+use web::field::{ChoiceGroup, Control, Field};
 use web::page::private_page;
 
 /// Time for which the page waits to learn whether the currency is fixed. Saving checks it again.
@@ -355,9 +355,8 @@ fn fixed_prices_field(entries: &Entries, texts: Texts) -> Field {
         Some(percent) => words.cap(percent),
     };
     let country = entries.draft.texts[&Setting::Country].parse().ok();
-    let usual = Choice::new("", words.as_in_country(label(usual_cap(country).0)));
-    let others = FIXED_PRICE_CHOICES.map(|value| Choice::new(value, label(value.parse().ok())));
-    entries.choice(texts, Setting::FixedPrices, ungrouped(std::iter::once(usual).chain(others))).with_class("half")
+    let field = entries.field(texts, Setting::FixedPrices).with_class("half");
+    Field { hint: format!("{} {}", field.hint, words.as_in_country(label(usual_cap(country).0))), ..field }
 }
 
 fn mail_fields(entries: &Entries, texts: Texts) -> Vec<Field> {

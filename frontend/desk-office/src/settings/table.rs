@@ -6,6 +6,7 @@ use super::submission::Action;
 use domain::calendar::parse_day;
 use domain::money::currency_sign;
 use settings::rows::{CellError, Column, NEW_CLASS, ONLY_BOOKS, Row, Table};
+use settings::rows::{ORIGIN, UNTAXED_DELIVERY};
 use settings::{MailTexts, ShopSettings};
 use text::{Language, Texts};
 use web::field::{Choice, ChoiceGroup, Control, Field, ungrouped};
@@ -156,6 +157,8 @@ fn control(column: Column, value: &str, list: Vec<ChoiceGroup>) -> Control {
         | Column::Goods
         | Column::Class
         | Column::Reason
+        | Column::TaxedAddress
+        | Column::DeliveryTax
         | Column::Mail
         | Column::Language => Control::Choice(list),
         Column::Price | Column::Minimum | Column::FreeFrom | Column::Rate => Control::Keyboard("decimal"),
@@ -195,6 +198,12 @@ fn list(column: Column, rows: &[Row], settings: &ShopSettings, texts: Texts) -> 
         Column::Reason => {
             let reasons = settings.exemptions().iter().map(|reason| (reason.as_str(), texts.exemption(*reason)));
             choices::pairs(std::iter::once(("", "–")).chain(reasons))
+        }
+        Column::TaxedAddress => {
+            choices::pairs([("", texts.rates().by_destination()), (ORIGIN, texts.rates().by_origin())])
+        }
+        Column::DeliveryTax => {
+            choices::pairs([("", texts.rates().taxed()), (UNTAXED_DELIVERY, texts.rates().untaxed())])
         }
         Column::Goods => choices::pairs([("", texts.rates().any_goods()), (ONLY_BOOKS, texts.rates().books())]),
         Column::Mail => {
@@ -240,6 +249,8 @@ const fn label(column: Column, texts: Texts) -> &'static str {
         Column::Rate => words.rate(),
         Column::Reason => words.reason(),
         Column::Start => words.start(),
+        Column::TaxedAddress => texts.rates().taxed_address(),
+        Column::DeliveryTax => texts.rates().delivery_tax(),
         Column::Mail => words.mail_title(),
         Column::Language => words.mail_language(),
         Column::Text => words.mail_text(),

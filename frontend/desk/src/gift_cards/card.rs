@@ -8,6 +8,7 @@ use actix_web::web::Path;
 use askama::Template;
 use domain::balance::history::{CardHistory, Movement};
 use domain::balance::{BalanceChange, Card, DrawId, Purpose};
+use domain::balance::{BalanceId, BlockReason};
 use domain::gift_card::CardCode;
 use domain::{IdempotencyKey, OrderNumber, Problem, ProblemKind};
 use serde::Deserialize;
@@ -15,6 +16,7 @@ use serve::clock;
 use text::Link;
 use text::formats::Moment;
 use uuid::Uuid;
+use web::field::Choice;
 use web::gift_card::PrintedCard;
 use web::page::{private_page, see_other};
 
@@ -39,6 +41,12 @@ struct CardPage {
     amount: String,
     is_spendable: bool,
     is_blocked: bool,
+    /// Why it is blocked, if that needs more than its history says.
+    warning: Option<&'static str>,
+    reasons: Vec<Choice>,
+    /// The cents that a new card would get, and the key of that form.
+    replacement: Option<(u64, Uuid)>,
+    has_money: bool,
     is_revoked: bool,
     /// A card that belongs to an order is taken back there, together with its payment.
     is_revocable: bool,
@@ -47,8 +55,9 @@ struct CardPage {
 
 struct HistoryRow {
     when: Moment,
-    what: &'static str,
+    what: String,
     order: Option<OrderNumber>,
+    replacement: Option<BalanceId>,
     by: String,
     amount: String,
     balance: String,
@@ -72,9 +81,12 @@ impl HistoryRow {
             BalanceChange::Take { purpose: Purpose::Order(_), .. } => words.paid_for_order(),
             BalanceChange::Take { purpose: Purpose::Counter, .. } => words.paid_in_shop(),
             BalanceChange::Take { purpose: Purpose::Revocation, .. } => words.revoked(),
+            BalanceChange::Take { purpose: Purpose::LostInRestore, .. } => words.spent_before_restore(),
+            BalanceChange::Take { purpose: Purpose::Replacement(_), .. } => words.replaced(),
+            BalanceChange::Reveal => words.code_shown(),
             BalanceChange::Return { .. } => words.refunded(),
             BalanceChange::Refuse { .. } => unreachable!("a refusal is no movement"),
-            BalanceChange::Block => words.blocked(),
+            BalanceChange::Block | BalanceChange::BlockFor(_) => words.blocked(),
             BalanceChange::Unblock => words.unblocked(),
         };
         let order = match (entry.change, entry.change.purpose()) {
@@ -92,8 +104,14 @@ impl HistoryRow {
         });
         Self {
             when: texts.moment(entry.at_ms, desk.settings().zone()),
-            what,
+            what: entry
+                .block_reason()
+                .map_or_else(|| what.into(), |reason| format!("{what}: {}", wording::block_reason(texts, reason))),
             order,
+            replacement: match entry.change.purpose() {
+                Some(Purpose::Replacement(id)) => Some(id),
+                _ => None,
+            },
             by: entry.by.to_string(),
             amount: if cents == 0 { String::new() } else { texts.signed_money(cents, &desk.shop.currency) },
             balance: desk.money(balance.remaining_cents()),
@@ -105,7 +123,11 @@ impl HistoryRow {
 #[derive(Clone, Copy, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum CardAction {
+    /// Only as what has been done.
+    Issue,
     Spend,
+    SpendLost,
+    Replace,
     Refund,
     Block,
     Unblock,
@@ -122,6 +144,7 @@ pub(crate) struct CardForm {
     amount: String,
     #[serde(default)]
     before: u64,
+    reason: Option<BlockReason>,
 }
 
 #[derive(Default, Deserialize)]
@@ -170,7 +193,8 @@ impl<'a> CardView<'a> {
         };
         let payment = self.query.draw.map(|draw| self.history.counter_payment(DrawId(draw)));
         match done {
-            CardAction::Spend => {
+            CardAction::Issue | CardAction::Replace => Some(words.was_loaded(money(self.card.cents))),
+            CardAction::Spend | CardAction::SpendLost => {
                 Some(payment?.kept()).filter(|cents| *cents > 0).map(|cents| words.was_spent(money(cents)))
             }
             CardAction::Refund => Some(words.was_refunded(money(payment?.returned))),
@@ -195,6 +219,7 @@ impl<'a> CardView<'a> {
             Some(key) => Some(format!("{}/print?key={key}", self.href())),
             None => card.order.filter(|_| is_spendable).map(|_| format!("{}/print", self.href())),
         };
+        let (cents, is_unpaid) = (balance.remaining_cents(), history.block_reason() == Some(BlockReason::Unpaid));
         CardPage {
             frame: desk.frame(Section::GiftCards, &title),
             notice: self.notice().map(Notice::done),
@@ -210,21 +235,40 @@ impl<'a> CardView<'a> {
             amount: String::new(),
             is_spendable,
             is_blocked: balance.is_blocked,
+            warning: is_unpaid.then(|| texts.desk_gift_cards().unpaid_hint()),
+            reasons: BlockReason::BY_HAND
+                .map(|one| Choice::new(one.as_str(), wording::block_reason(texts, one)))
+                .into(),
+            replacement: (balance.is_blocked && !is_unpaid && cents > 0).then(|| (cents, Uuid::new_v4())),
+            has_money: cents > 0,
             is_revoked: history.is_revoked(),
-            is_revocable: is_spendable && balance.used == 0 && card.order.is_none(),
+            is_revocable: balance.used == 0 && card.order.is_none(),
             rows: history.movements().into_iter().rev().map(|one| HistoryRow::new(desk, history, one)).collect(),
         }
     }
 
-    /// Does what a form asks for, and returns the query of the page that says so.
+    /// Does what a form asks for, and returns the address of the page that says so.
     async fn change(&self, form: &CardForm) -> Result<String, FormRefusal> {
         let Self { desk, history, .. } = self;
         let (cards, by, texts) = (&desk.shop.gift_cards, desk.who(), desk.texts);
         let key = || form.key.ok_or_else(|| FormRefusal::incomplete(texts));
         let cents = || read_amount(texts, &desk.shop.currency, &form.amount);
         let result = match form.what {
-            CardAction::Spend => {
-                let draw = cards.spend(history.id, cents()?, &IdempotencyKey::fresh(key()?), by).await;
+            CardAction::Issue => return Err(FormRefusal::incomplete(texts)),
+            CardAction::Replace => {
+                let key = key().ok().filter(|_| form.before > 0).ok_or_else(|| FormRefusal::incomplete(texts))?;
+                let new = cards.replace(history, form.before, &IdempotencyKey::fresh(key), by).await;
+                return new
+                    .map(|new| format!("{PATH}/{}?key={key}", new.id))
+                    .map_err(|error| FormRefusal::new(desk, error));
+            }
+            CardAction::Spend | CardAction::SpendLost => {
+                let is_lost = matches!(form.what, CardAction::SpendLost);
+                let purpose = if is_lost { Purpose::LostInRestore } else { Purpose::Counter };
+                if is_lost && !cards.is_frozen() {
+                    return Err(FormRefusal::invalid(texts.desk_gift_cards().old_form()));
+                }
+                let draw = cards.take(history.id, cents()?, purpose, &IdempotencyKey::fresh(key()?), by).await;
                 draw.map(|draw| format!("spend&draw={}", draw.0))
             }
             CardAction::Refund => {
@@ -239,12 +283,16 @@ impl<'a> CardView<'a> {
                 }
                 cards.refund(history, draw, total_cents, by).await.map(|()| format!("refund&draw={}", draw.0))
             }
-            CardAction::Block => cards.set_blocked(history.id, true, by).await.map(|()| "block".into()),
-            CardAction::Unblock => cards.set_blocked(history.id, false, by).await.map(|()| "unblock".into()),
+            CardAction::Block => {
+                let reason =
+                    form.reason.filter(|reason| BlockReason::BY_HAND.contains(reason)).unwrap_or(BlockReason::Lost);
+                cards.block(history, reason, by).await.map(|()| "block".into())
+            }
+            CardAction::Unblock => cards.unblock(history.id, by).await.map(|()| "unblock".into()),
             CardAction::Revoke if self.card.order.is_some() => return Err(FormRefusal::incomplete(texts)),
             CardAction::Revoke => cards.revoke(history.id, self.card.cents, by).await.map(|()| "revoke".into()),
         };
-        result.map_err(|error| FormRefusal::new(desk, error))
+        result.map(|done| format!("{}?done={done}", self.href())).map_err(|error| FormRefusal::new(desk, error))
     }
 }
 
@@ -255,12 +303,15 @@ pub(crate) async fn show(Seller(desk): Seller, id: Path<String>) -> PageResult {
 pub(crate) async fn submit(SellerForm(desk, form): SellerForm<CardForm>, id: Path<String>) -> PageResult {
     let view = CardView::load(&desk, &id).await?;
     let FormRefusal { status, text, keeps_key } = match view.change(&form).await {
-        Ok(done) => return Ok(see_other(&format!("{}?done={done}", view.href()))),
+        Ok(address) => return Ok(see_other(&address)),
         Err(refusal) => refusal,
     };
     let mut page = CardView::load(&desk, &id).await.unwrap_or(view).page();
     page.notice = Some(Notice::refusal(text));
-    if matches!(form.what, CardAction::Spend) {
+    if matches!(form.what, CardAction::Replace) && keeps_key {
+        page.replacement = form.key.map(|key| (form.before, key));
+    }
+    if matches!(form.what, CardAction::Spend | CardAction::SpendLost) {
         page.key = form.key.filter(|_| keeps_key).unwrap_or(page.key);
         page.amount = form.amount;
         // An unconfirmed payment may have emptied the card, and its form has to be sent again.
@@ -285,6 +336,7 @@ pub(crate) async fn print(Seller(desk): Seller, id: Path<String>) -> PageResult 
         let Some(card) = cards.find(|card| keys.order_card_id(order.id, card.key) == view.history.id) else {
             return Ok(see_other(&back.href));
         };
+        desk.shop.gift_cards.record_showing(view.history.id, ending, desk.who()).await.map_err(Problem::from)?;
         PrintedCard::from_order(&desk.shop, &order, card).await
     } else {
         return Ok(see_other(&back.href));

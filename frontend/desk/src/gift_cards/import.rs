@@ -45,6 +45,7 @@ fn write_card((id, card): &(BalanceId, Card)) -> String {
 fn read_card(text: &str) -> Option<(BalanceId, Card)> {
     let [id, ending, cents, expires_ms] = text.split('_').collect::<Vec<_>>()[..] else { return None };
     let card = Card {
+        form: None,
         cents: Money::from_cents(cents.parse().ok()?).ok()?.cents().into(),
         ending: ending.parse().ok()?,
         origin: CardOrigin::Imported,
@@ -93,7 +94,14 @@ pub(crate) async fn preview(AdministratorUpload(desk, mut form): AdministratorUp
         let expires_ms = last_day.map(|day| settings.zone().end_ms(day).max(1));
         write_card(&(
             id,
-            Card { cents: *cents, ending: code.ending(), origin: CardOrigin::Imported, order: None, expires_ms },
+            Card {
+                form: None,
+                cents: *cents,
+                ending: code.ending(),
+                origin: CardOrigin::Imported,
+                order: None,
+                expires_ms,
+            },
         ))
     };
     let sample = |(_, card): &(BalanceId, &ListedCard)| {

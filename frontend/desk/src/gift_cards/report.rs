@@ -1,6 +1,7 @@
 //! What the shop owes on gift cards: the sums on the page of reports, and `gift-cards.csv`.
 
 use crate::reports::files::decimal;
+use domain::balance::BlockReason;
 use domain::balance::history::CardFigures;
 use domain::csv::Dialect;
 use order_rules::report::Period;
@@ -37,8 +38,12 @@ pub(crate) fn table(dialect: Dialect, report: &CardReport, period: &Period, curr
         "outstanding",
         "currency",
         "id",
+        "issued_by",
+        "code_shown_to",
+        "cancelled",
+        "blocked_because",
     ]);
-    for CardRow { id, issued_ms, card, figures } in &report.rows {
+    for CardRow { id, issued_ms, card, figures, issuer, viewers, is_revoked, block_reason } in &report.rows {
         let CardFigures { opening, issued, imported, refunded, spent, written_off, outstanding } = *figures;
         // With the dots, a spreadsheet does not read an ending such as 12E5 as a number.
         let names = [
@@ -49,7 +54,9 @@ pub(crate) fn table(dialect: Dialect, report: &CardReport, period: &Period, curr
         ];
         let amounts = [opening, issued, imported, refunded, spent, written_off, outstanding];
         let amounts = amounts.map(|cents| dialect.number(&decimal(cents, currency)));
-        table += &dialect.row(names.into_iter().chain(amounts).chain([currency.into(), id.to_string()]));
+        let (id, reason) = (id.to_string(), block_reason.map_or("", BlockReason::as_str));
+        let details = [currency, &id, issuer, viewers, crate::csv::flag(*is_revoked), reason].map(String::from);
+        table += &dialect.row(names.into_iter().chain(amounts).chain(details));
     }
     table
 }

@@ -3,6 +3,7 @@
 use crate::access::Desk;
 use crate::orders::outcome::refusal;
 use actix_web::http::StatusCode;
+use domain::balance::BlockReason;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceRefusal, CardOrigin};
 use domain::money::check_price;
@@ -28,6 +29,14 @@ pub(super) struct CardState {
     pub(super) label: &'static str,
     /// The classes of its badge.
     pub(super) class: &'static str,
+}
+
+pub(super) const fn block_reason(texts: Texts, reason: BlockReason) -> &'static str {
+    match reason {
+        BlockReason::Lost => texts.desk_gift_cards().lost(),
+        BlockReason::Suspicion => texts.desk_gift_cards().suspicion(),
+        BlockReason::Unpaid => texts.desk_gift_cards().unpaid(),
+    }
 }
 
 pub(super) fn state(texts: Texts, card: &CardHistory) -> CardState {
@@ -73,6 +82,8 @@ impl FormRefusal {
                 // Also after a definite failure: an earlier attempt with this key may have been written.
                 return Self { status: status_of(&problem), text, keeps_key: true };
             }
+            CounterError::CodeTaken => words.code_taken().into(),
+            CounterError::NoPartPayment => desk.texts.gift_cards().no_part_payment().into(),
             CounterError::Refused(BalanceRefusal::Unknown) => words.unknown().into(),
             CounterError::Refused(BalanceRefusal::Blocked) => words.is_blocked().into(),
             CounterError::Refused(BalanceRefusal::Expired) => words.has_expired().into(),

@@ -134,6 +134,7 @@ fn explain(texts: Texts, currency: &str, error: CorrectionError) -> (Option<&'st
         CorrectionError::Amount(cents) => (Some("amount"), words.too_much(texts.money(cents, currency))),
         CorrectionError::Awaited => (Some("reason"), words.awaited().into()),
         CorrectionError::Recipient => (Some("recipient"), words.no_recipient().into()),
+        CorrectionError::Place => (Some("recipient"), words.no_place().into()),
         CorrectionError::VatNumber => (Some("vat_number"), words.no_vat_number().into()),
         CorrectionError::Unchanged => (Some("recipient"), words.unchanged().into()),
     }

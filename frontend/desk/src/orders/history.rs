@@ -169,7 +169,12 @@ impl History<'_> {
             BalanceEvent::Revoked(_) => words.card_revoked().into(),
             BalanceEvent::Blocked(_) => words.card_blocked().into(),
             BalanceEvent::Unblocked(_) => words.card_paid_again().into(),
-            BalanceEvent::Requested(_) | BalanceEvent::ReturnedToBlocked(_) => return None,
+            BalanceEvent::CardUnpaid(..) => words.paying_card_unpaid().into(),
+            BalanceEvent::CardPaid(..) => words.paying_card_paid().into(),
+            BalanceEvent::Requested(_)
+            | BalanceEvent::ReturnedToBlocked(_)
+            | BalanceEvent::PartCancelled { .. }
+            | BalanceEvent::CancellationReported => return None,
         })
     }
 
@@ -258,6 +263,7 @@ impl History<'_> {
                 texts.desk_payments().reversal(describe_credit(texts, currency, order, *credit))
             }
             EventKind::Reissued(reissue) => texts.corrections().reissued(texts.reissue_reason(reissue.reason)),
+            EventKind::DelayAccepted(_) => texts.desk_waiting().delay_accepted().into(),
             EventKind::MarkedFake => texts.desk_fakes().marked().into(),
             EventKind::Kept => texts.desk_collections().kept().into(),
             EventKind::Reshelved => texts.desk_collections().reshelved().into(),

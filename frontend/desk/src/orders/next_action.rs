@@ -130,7 +130,7 @@ impl StepButton {
 /// before the warning takes no step.
 pub(super) fn payment_doubt(order: &Order, to: Fulfilment) -> Option<u64> {
     (step_obstacle(order, to) == Some(StepObstacle::Warning(Warning::PaymentInDoubt)))
-        .then(|| online_payment::lost_cents(order))
+        .then(|| online_payment::lost_cents(order) + order_rules::balances::unpaid_card_cents(order))
 }
 
 #[cfg(test)]

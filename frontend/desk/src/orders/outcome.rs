@@ -45,18 +45,20 @@ pub(super) enum Done {
     Noted,
     NoteRemoved,
     ConflictsChecked,
+    DelayAccepted,
     Erased,
     /// Other orders still have the same name or address.
     ErasedOne,
 }
 
 impl Done {
-    const EVENTS: [Self; 23] = [
+    const EVENTS: [Self; 24] = [
         Self::Waived,
         Self::PutAside,
         Self::Noted,
         Self::NoteRemoved,
         Self::ConflictsChecked,
+        Self::DelayAccepted,
         Self::ErasedOne,
         Self::Corrected,
         Self::Split,
@@ -101,6 +103,7 @@ impl Done {
             Self::Noted => "noted",
             Self::NoteRemoved => "note-removed",
             Self::ConflictsChecked => "checked",
+            Self::DelayAccepted => "delay-accepted",
             Self::Reshelved => "reshelved",
             Self::Erased => "erased",
             Self::ErasedOne => "erased-one",
@@ -157,6 +160,7 @@ impl Done {
             Self::Noted => texts.desk_order_page().note_saved().into(),
             Self::NoteRemoved => texts.desk_order_page().note_removed().into(),
             Self::ConflictsChecked => format!("{}.", texts.desk_order_page().conflicts_checked()),
+            Self::DelayAccepted => format!("{}.", texts.desk_waiting().delay_accepted()),
             Self::Reshelved => texts.desk_collections().reshelved().into(),
             Self::ErasedOne => order.has_event(&EventKind::Erased).then(|| texts.desk_person().erased_one().into())?,
             Self::Erased => order.has_event(&EventKind::Erased).then(|| texts.desk_orders().erased().into())?,

@@ -217,6 +217,12 @@ fn card_remark(texts: Texts, currency: &str, order: &Order) -> Option<String> {
     if balances::awaits_draws(order) || balances::has_open_request(order) {
         return Some(words.awaits_confirmation().into());
     }
+    if balances::unpaid_cards(order).next().is_some() {
+        return Some(match balances::unpaid_card_cents(order) {
+            0 => words.refunded_to_unpaid().into(),
+            cents => words.paid_with_unpaid(texts.money(cents, currency)),
+        });
+    }
     if balances::has_refund_to_blocked_card(order) {
         return Some(words.refunded_to_blocked().into());
     }

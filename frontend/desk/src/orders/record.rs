@@ -91,6 +91,7 @@ pub(crate) async fn submit(SellerForm(desk, form): SellerForm<EventForm>, number
         ("checked", ..) => {
             (orders.mark_conflicts_checked(&order, form.before as usize, by).await, Done::ConflictsChecked)
         }
+        ("accept-delay", ..) => (orders.accept_delay(&order, form.before as usize, by).await, Done::DelayAccepted),
         ("keep", ..) => (orders.keep_order(&order, by).await, Done::Kept),
         ("reshelved", ..) => (orders.mark_reshelved(&order, by).await, Done::Reshelved),
         _ => (Err(Problem::missing("what", "")), Done::Booked),

@@ -27,6 +27,7 @@ pub(crate) fn heading(texts: Texts, tab: Tab) -> &'static str {
         Tab::CustomerEdited => texts.desk_waiting().corrected_orders(),
         Tab::ToDo(ToDo::PutAside) => texts.desk_waiting().aside_title(),
         Tab::ToDo(ToDo::LongWait) => texts.desk_waiting().long_waits(),
+        Tab::ToDo(ToDo::Consent) => texts.desk_waiting().unanswered_delays(),
         Tab::ToDo(ToDo::Conflict) => texts.desk_order_page().conflicts(),
         Tab::ToDo(ToDo::Reshelve) => texts.desk_collections().to_reshelve(),
         Tab::ToDo(ToDo::RefusedMail) => texts.desk_lists().refused_mails(),

@@ -3,7 +3,6 @@
 //! A copy gets its order when it joins the list, and the list's text keeps that. Deciding it again later could book a repeated
 //! list twice: once for the order, and once for the shelf.
 
-use session::Seen;
 use super::ListEditor;
 use super::line::{Article, ScanLine};
 use super::list::Mode;
@@ -16,6 +15,7 @@ use domain::ItemId;
 use domain::order::Order;
 use order_rules::advance_payment::is_deadline_lifted;
 use order_rules::waiting::{assign, missing_lines};
+use session::Seen;
 use shop::buying::counter::{Earmark, EarmarkOutcome};
 use shop::order_reader::listing::ListedOrder;
 use text::Texts;

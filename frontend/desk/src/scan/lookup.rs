@@ -146,9 +146,7 @@ impl ListEditor<'_> {
         let Some(book) = self.book(Some(item)).await else { return lacks_copies };
         let today = self.desk.settings().today();
         !(self.list.mode == Mode::Phone && super::list::can_wait(book.state(), copies, today))
-            && (lacks_copies
-                || book.state().is_archived()
-                || book.state().is_held_back(today))
+            && (lacks_copies || book.state().is_archived() || book.state().is_held_back(today))
     }
 
     /// Offers the books with these words, and returns whether there are any.

@@ -32,7 +32,8 @@ impl ListEditor<'_> {
                     books.iter().map(|book| book.state().clone()).filter(ItemState::is_new).collect();
                 // A signed edition has the ISBN of the ordinary one.
                 let today = self.desk.settings().today();
-                let is_ambiguous = new.len() > 1 && new.iter().any(|book| book.is_promised(today) && !book.is_archived());
+                let is_ambiguous =
+                    new.len() > 1 && new.iter().any(|book| book.is_promised(today) && !book.is_archived());
                 Ok(match offers::new_book(&new).filter(|_| !is_ambiguous) {
                     Some(book) => Meaning::Book(book.id),
                     None if new.is_empty() => Meaning::OnlyUsed,

@@ -80,6 +80,7 @@ struct PhoneForm {
     list: String,
     handover: String,
     delivery_rate: String,
+    default_rate: String,
     payment: String,
     /// The name of an [`Exemption`]; empty for an order with tax.
     exemption: String,
@@ -308,6 +309,8 @@ impl<'a> PhoneOrder<'a> {
             destination: self.destination()?,
             contents,
             sent: &self.form.delivery_rate,
+            sent_default: &self.form.default_rate,
+            goods_cents: quoted.iter().map(|one| one.line.cost.times(one.line.quantity.units())).sum(),
             free_from: None,
         })
     }

@@ -107,7 +107,8 @@ impl ListEditor<'_> {
         delivery.lines.retain(|line| line.for_shelf() > 0);
         let lines = delivery.lines.iter().filter_map(|line| Some((line.item()?, line.for_shelf()))).collect();
         let promised = delivery.lines.iter().filter_map(|line| line.item().zip(line.stock)).collect();
-        let results = self.desk.shop.buying.counter.undo_receipt(&delivery.key, &lines, &promised, self.desk.who()).await;
+        let results =
+            self.desk.shop.buying.counter.undo_receipt(&delivery.key, &lines, &promised, self.desk.who()).await;
         let failed: Vec<ItemId> = results.iter().filter(|(_, result)| result.is_err()).map(|(item, _)| *item).collect();
         if self.list.lines.is_empty() {
             self.list.key = derived_key(&delivery.key, "again");
@@ -135,8 +136,7 @@ impl ListEditor<'_> {
     }
 
     pub(super) async fn book_count(&mut self) {
-        let count =
-            |line: &ScanLine| Some((line.item()?, BookCount::new(line.copies.into(), line.stock)));
+        let count = |line: &ScanLine| Some((line.item()?, BookCount::new(line.copies.into(), line.stock)));
         let counts: BTreeMap<ItemId, BookCount> = self.list.lines.iter().filter_map(count).collect();
         if counts.is_empty() {
             return;

@@ -8,10 +8,10 @@ use domain::{MINUTE_MS, Problem};
 use order_rules::online_payment::automatic_refund;
 use order_rules::tasks::ToDo;
 use serve::clock;
-use std::sync::Arc;
 use shop::books::browse::Book;
 use shop::order_reader::listing::{Counts, ListedOrder, OrderFilter, Page, Tab};
 use shop::stock::purchasing::lines_by_book;
+use std::sync::Arc;
 use text::Texts;
 
 /// The number of orders to pack that the page names.
@@ -181,6 +181,7 @@ const fn is_listed_apart(to_do: ToDo) -> bool {
         | ToDo::Reshelve
         | ToDo::PutAside
         | ToDo::LongWait
+        | ToDo::Consent
         | ToDo::Conflict
         | ToDo::RefusedMail
         | ToDo::WaitingMail

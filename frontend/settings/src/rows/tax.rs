@@ -1,6 +1,7 @@
 //! The tax rates as rows.
 
 use super::{CellError, CellErrors, Column, Row};
+use super::{ORIGIN, UNTAXED_DELIVERY};
 use crate::tax_rates::line::{rate_as_fraction, read_line};
 use crate::typed;
 use domain::calendar::parse_day;
@@ -34,6 +35,8 @@ fn to_row(line: &RateLine, texts: Texts) -> Row {
         .with(Column::Rate, &rate)
         .with(Column::Reason, line.tax.exemption.map_or("", Exemption::as_str))
         .with(Column::Start, &start)
+        .with(Column::TaxedAddress, if line.is_by_origin { ORIGIN } else { "" })
+        .with(Column::DeliveryTax, if line.is_delivery_untaxed { UNTAXED_DELIVERY } else { "" })
 }
 
 pub(super) fn to_lines(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellErrors) -> Vec<String> {
@@ -94,7 +97,11 @@ fn read_row(index: usize, row: &Row, texts: Texts, errors: &mut CellErrors) -> O
     let (place, class, rate, reason, start) = (place?, class?, rate?, reason?, start?);
     let rate = format!("{rate}{}", if percent.ends_with('%') { "%" } else { "" });
     let class_name = if class.is_books() { "" } else { class.as_str() };
-    let text = typed::lines(&format!("{place} {class_name} {rate} {reason} {start}")).next()?;
+    // The page hides these choices for other places.
+    let is_state = place.country == Country::UNITED_STATES && place.region.is_some();
+    let rule = |column, word| if is_state && row.get(column) == word { word } else { "" };
+    let (origin, delivery) = (rule(Column::TaxedAddress, ORIGIN), rule(Column::DeliveryTax, UNTAXED_DELIVERY));
+    let text = typed::lines(&format!("{place} {class_name} {rate} {reason} {start} {origin} {delivery}")).next()?;
     // A class that is named like a state would be read as that state.
     let line = read_line(text, texts).ok().filter(|line| line.place == place && line.class == class);
     errors.require(line, index, class_column, words.no_class())

@@ -1,11 +1,17 @@
-//! One line of the tax rates, such as `DE 7`, `AT standard 20`, `US-NY 8.875`, `CH 0 export` or `DE 9 from 2027-01-01`.
+//! One line of the tax rates, such as `DE 7`, `AT standard 20`, `US-NY 8.875`, `CH 0 export` `DE 9 from 2027-01-01` or
+//! `US-VA 5.3 origin untaxed-delivery`.
 
 use crate::typed;
 use domain::address::{has_regions, region_code};
 use domain::calendar::parse_day;
+use domain::customer::Country;
 use domain::tax::{Exemption, Tax, TaxClass, TaxRate};
 use pricing::{Destination, RateLine, Start};
 use text::Texts;
+
+/// The words for the rules of an American state.
+pub const ORIGIN: &str = "origin";
+pub const UNTAXED_DELIVERY: &str = "untaxed-delivery";
 
 pub(crate) fn read_line(text: String, texts: Texts) -> Result<RateLine, String> {
     let wrong = || texts.setup().no_rate(&text);
@@ -35,12 +41,18 @@ pub(crate) fn read_line(text: String, texts: Texts) -> Result<RateLine, String> 
         [class] => class.parse().map_err(|_| wrong())?,
         _ => return Err(wrong()),
     };
+    let has_rule = |rule| after.contains(&rule);
+    let (is_by_origin, is_delivery_untaxed) = (has_rule(ORIGIN), has_rule(UNTAXED_DELIVERY));
+    if (is_by_origin || is_delivery_untaxed) && (country != Country::UNITED_STATES || region.is_none()) {
+        return Err(wrong());
+    }
+    let after: Vec<&str> = after.iter().copied().filter(|word| ![ORIGIN, UNTAXED_DELIVERY].contains(word)).collect();
     let (start, reason) = match after.iter().position(|word| typed::is_from(word)) {
         Some(position) => {
             let start = after.get(position + 1).and_then(|day| start(day)).ok_or_else(wrong)?;
             (start, [&after[..position], &after[position + 2..]].concat())
         }
-        None => (Start::Always, after.to_vec()),
+        None => (Start::Always, after),
     };
     let exemption = match reason.as_slice() {
         [] => None,
@@ -52,6 +64,8 @@ pub(crate) fn read_line(text: String, texts: Texts) -> Result<RateLine, String> 
         class,
         tax: Tax { rate, exemption },
         start,
+        is_by_origin,
+        is_delivery_untaxed,
         text,
     })
 }

@@ -1,9 +1,9 @@
 //! [`Codes`]: stores the shop's discount codes, and looks up those that customers enter. `pricing::Discount` applies them.
 
 use crate::common::currency::Currency;
-use crate::common::guesses::Guesses;
 use crate::common::internal_setting::save_internal_setting;
 use crate::gift_cards::GiftCards;
+use domain::balance::BalanceId;
 use domain::calendar::Date;
 use domain::discount::{CodeName, DiscountName};
 use domain::draw::{Draw, DrawKey, DrawKind};
@@ -17,6 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 use store::{Edit, Fields, Kind, Record, Store, Table};
+use uuid::Uuid;
 
 pub const MAX_CODES: usize = 1_000;
 const WHOLE: &str = "code";
@@ -78,7 +79,6 @@ pub struct Codes {
     settings: Arc<SettingsStore>,
     currency: Arc<Currency>,
     cards: Arc<GiftCards>,
-    guesses: Guesses,
 }
 
 impl Codes {
@@ -93,22 +93,23 @@ impl Codes {
             settings: Arc::clone(settings),
             currency: Arc::clone(currency),
             cards: Arc::clone(cards),
-            guesses: Guesses::new(),
         }
     }
 
-    /// Returns the discount of a code that a customer has typed, if it is valid today.
-    pub async fn discount(&self, typed: &str, from: Address, pages: &PageStore) -> Result<Discount, CodeError> {
+    /// Returns the discount of a code that a customer has typed, if it is valid today. `from` is `None` for a program with a token.
+    pub async fn discount(&self, typed: &str, from: Option<Address>, pages: &PageStore) -> Result<Discount, CodeError> {
         let name: CodeName = typed.parse().map_err(|_| CodeError::Unknown)?;
-        self.guesses.count(name.as_str(), from)?;
+        self.cards.guesses.count(typed, from)?;
         let settings = self.settings.loaded().await.map_err(|_| CodeError::Unavailable)?;
         let codes = self.table.read().await.map_err(|_| CodeError::Unavailable)?;
         // The only replica that has ever responded may have missed that the code was deleted.
         if !self.table.is_confirmed() {
             return Err(CodeError::Unavailable);
         }
-        let StoredCode(DiscountCode { name, benefit, scope, minimum, days, max_uses }) =
-            codes.get(&CODE, name.as_str()).ok_or(CodeError::Unknown)?;
+        let StoredCode(code) = codes.get(&CODE, name.as_str()).ok_or(CodeError::Unknown)?;
+        self.cards.guesses.forgive(typed, from);
+        let balance = self.balance_of(&code);
+        let DiscountCode { name, benefit, scope, minimum, days, max_uses, .. } = code;
         if let Some(first) = days.first.filter(|first| settings.today() < *first) {
             return Err(CodeError::NotYet(first));
         }
@@ -126,15 +127,24 @@ impl Codes {
         };
         let rules = settings.discount_rules(&self.currency);
         let draw = match max_uses {
-            Some(max_uses) => Some(self.limited_use(&name, max_uses).await?),
+            Some(max_uses) => Some(self.limited_use(balance, max_uses).await?),
             None => None,
         };
         Ok(Discount { name: DiscountName::Code(name), benefit, scope, page_books, minimum, rules, draw })
     }
 
+    fn balance_of(&self, code: &DiscountCode) -> BalanceId {
+        code.balance.unwrap_or_else(|| self.cards.keys.discount_id(&code.name))
+    }
+
+    /// Returns the balance of a code that is added. One that is brought back has the uses that it had when it was `deleted`.
+    fn balance_of_new(&self, codes: &Edit, deleted: Option<&DiscountCode>) -> BalanceId {
+        let is_free = |id: &BalanceId| codes.all(&CODE).values().all(|other| self.balance_of(&other.0) != *id);
+        deleted.map(|code| self.balance_of(code)).filter(is_free).unwrap_or_else(|| BalanceId(Uuid::new_v4()))
+    }
+
     /// Returns the draw that takes one use of a limited code, if one is left.
-    async fn limited_use(&self, name: &CodeName, max_uses: u32) -> Result<Draw, CodeError> {
-        let balance = self.cards.keys.discount_id(name);
+    async fn limited_use(&self, balance: BalanceId, max_uses: u32) -> Result<Draw, CodeError> {
         let states = self.cards.states(&[balance]).await.map_err(|_| CodeError::Unavailable)?;
         if states.balances.get(&balance).is_some_and(|state| state.used >= max_uses.into()) {
             return Err(CodeError::UsedUp);
@@ -145,10 +155,13 @@ impl Codes {
 
     /// Returns how often each of these codes has been used while it had a limit.
     pub async fn uses(&self, codes: &[DiscountCode]) -> Result<BTreeMap<CodeName, u64>, Problem> {
-        let limited = || codes.iter().filter(|code| code.max_uses.is_some()).map(|code| &code.name);
-        let ids: Vec<_> = limited().map(|name| self.cards.keys.discount_id(name)).collect();
+        let limited = || codes.iter().filter(|code| code.max_uses.is_some());
+        let ids: Vec<_> = limited().map(|code| self.balance_of(code)).collect();
         let balances = self.cards.balances(&ids).await?;
-        Ok(limited().cloned().zip(ids.iter().map(|id| balances.get(id).map_or(0, |balance| balance.used))).collect())
+        Ok(limited()
+            .map(|code| code.name.clone())
+            .zip(ids.iter().map(|id| balances.get(id).map_or(0, |balance| balance.used)))
+            .collect())
     }
 
     /// Returns all codes by name, and whether a quorum has confirmed them.
@@ -171,7 +184,13 @@ impl Codes {
             let stored = former.and_then(|former| codes.get(&CODE, former.as_str())).map(|code| code.0);
             match codes.get(&CODE, code.name.as_str()) {
                 // A form that is sent twice finds its own code.
-                Some(StoredCode(other)) if other != *code && former != Some(&code.name) => return Saved::NameTaken,
+                Some(StoredCode(other)) if former != Some(&code.name) => {
+                    return if stored.is_none() && (DiscountCode { balance: None, ..other }) == *code {
+                        Saved::Done
+                    } else {
+                        Saved::NameTaken
+                    };
+                }
                 None if stored.is_none() && former.is_some() && shown.is_some() => return Saved::Gone,
                 None if stored.is_none() && codes.all(&CODE).len() >= MAX_CODES => return Saved::Full,
                 Some(_) | None => (),
@@ -180,13 +199,19 @@ impl Codes {
             match stored {
                 // Unlike a put, this does not bring back a code whose deletion an outdated replica has missed.
                 Some(stored) if stored.name == code.name => {
-                    codes.update(&CODE, stored.name.as_str(), |old| old.0 = code);
+                    codes.update(&CODE, stored.name.as_str(), |old| {
+                        old.0 = DiscountCode { balance: stored.balance, ..code }
+                    });
                 }
                 Some(renamed) => {
+                    let code = DiscountCode { balance: Some(self.balance_of(&renamed)), ..code };
                     codes.remove(&CODE, renamed.name.as_str());
                     codes.put(&NEW_CODE, code.name.as_str(), &code);
                 }
-                None => codes.put(&NEW_CODE, code.name.as_str(), &code),
+                None => {
+                    let code = DiscountCode { balance: Some(self.balance_of_new(codes, shown)), ..code };
+                    codes.put(&NEW_CODE, code.name.as_str(), &code);
+                }
             }
             Saved::Done
         };
@@ -223,7 +248,7 @@ impl Record for StoredCode {
     }
 
     fn to_fields(&self) -> Fields {
-        let DiscountCode { name: _, benefit, scope, minimum, days, max_uses } = &self.0;
+        let DiscountCode { name: _, benefit, scope, minimum, days, max_uses, balance: _ } = &self.0;
         let names = [WHOLE, "benefit", "scope", "minimum", "days", "max_uses"];
         let values = [json!(self.0), json!(benefit), json!(scope), json!(minimum), json!(days), json!(max_uses)];
         names.into_iter().zip(values).map(|(name, value)| (name.into(), value.to_string())).collect()
@@ -242,5 +267,6 @@ fn merge(shown: &DiscountCode, edited: &DiscountCode, stored: &DiscountCode) -> 
         minimum: pick(&shown.minimum, &edited.minimum, &stored.minimum),
         days: pick(&shown.days, &edited.days, &stored.days),
         max_uses: pick(&shown.max_uses, &edited.max_uses, &stored.max_uses),
+        balance: stored.balance,
     }
 }

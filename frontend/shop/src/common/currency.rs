@@ -1,6 +1,7 @@
 //! The currency of the shop. Catalogs store it; a frontend names its own setting to them, and follows what they report.
 
 use domain::{Problem, ProblemKind};
+use payments::stripe::{currency_for, minimum_cents};
 use serve::fleet::{Seen, State};
 use serve::{Caller, Fleet};
 use std::ops::Deref;
@@ -9,6 +10,11 @@ use std::time::Duration;
 use wire::currency::{DEFAULT_SIGN, ShopCurrency};
 use wire::paths;
 use wire::readiness::CatalogDetail;
+
+/// Returns the least that the payment provider takes, in cents; 0 in a currency that it does not know.
+pub(crate) fn smallest_payment(currency: &str) -> u64 {
+    currency_for(currency).map_or(0, minimum_cents)
+}
 
 /// Time between two looks at the reports of the catalogs.
 const INTERVAL: Duration = Duration::from_millis(250);

@@ -1,8 +1,7 @@
-//! Limits how many different codes a visitor can try.
+//! Limits how many wrong discount codes and gift cards a visitor can try.
 
 use serve::clock;
 use session::rate_limiter::{Address, RateLimited, RateLimiter};
-use std::hash::Hash;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
@@ -18,6 +17,7 @@ pub(crate) struct Guesses {
     shared: RateLimiter,
     /// Locked while a guess is counted, so that a refused one does not pass as its own repeat.
     repeats: Mutex<RateLimiter>,
+    forgiven: RateLimiter,
 }
 
 impl Guesses {
@@ -26,20 +26,39 @@ impl Guesses {
             own: RateLimiter::new(OWN_GUESSES.0, OWN_GUESSES.1),
             shared: RateLimiter::new(SHARED_GUESSES.0, SHARED_GUESSES.1),
             repeats: Mutex::new(RateLimiter::new(1, REPEAT_TIME)),
+            forgiven: RateLimiter::new(1, REPEAT_TIME),
         }
     }
 
-    /// A valid code counts too. Otherwise the refusal of a visitor who has guessed too often would say that a code is wrong.
-    pub(crate) fn count(&self, code: impl Hash, from: Address) -> Result<(), RateLimited> {
-        let (guess, now_ms) = ((from, code), clock::steady_ms());
+    /// Counts a code before it is looked up. Otherwise the refusal of a visitor who has guessed too often would say that it is wrong.
+    /// `from` is `None` for a program with a token, which may serve many customers.
+    pub(crate) fn count(&self, typed: &str, from: Option<Address>) -> Result<(), RateLimited> {
+        let Some(from) = from else { return Ok(()) };
+        let (guess, now_ms) = ((from, letters(typed)), clock::steady_ms());
         let repeats = self.repeats.lock().unwrap_or_else(PoisonError::into_inner);
         if repeats.take(&guess, now_ms).is_err() {
             return Ok(());
         }
-        let guesses = match from {
+        self.limiter(from).take(&from, now_ms).inspect_err(|_| repeats.give_back(&guess))
+    }
+
+    /// Takes back the count of a code that exists. Its repeats were not counted, so they give nothing back.
+    pub(crate) fn forgive(&self, typed: &str, from: Option<Address>) {
+        let is_first = |from: &Address| self.forgiven.take(&(from, letters(typed)), clock::steady_ms()).is_ok();
+        if let Some(from) = from.filter(is_first) {
+            self.limiter(from).give_back(&from);
+        }
+    }
+
+    const fn limiter(&self, from: Address) -> &RateLimiter {
+        match from {
             Address::Own(_) => &self.own,
             Address::Shared(_) => &self.shared,
-        };
-        guesses.take(&from, now_ms).inspect_err(|_| repeats.give_back(&guess))
+        }
     }
+}
+
+/// What makes a text one guess, also if it is tried both as a discount code and as a gift card.
+fn letters(typed: &str) -> String {
+    typed.chars().filter(|sign| sign.is_alphanumeric()).flat_map(char::to_uppercase).collect()
 }

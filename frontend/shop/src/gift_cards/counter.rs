@@ -1,11 +1,14 @@
 //! What staff and their programs do with a gift card that belongs to no order. Every call can be repeated.
 
 use super::GiftCards;
+use domain::Money;
+use domain::balance::BlockReason;
 use domain::balance::history::CardHistory;
 use domain::balance::{
     BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, Card, CardOrigin, ConfirmedChange, DrawId, Purpose,
 };
 use domain::gift_card::{CardCode, CodeEnding};
+use domain::note::Note;
 use domain::{IdempotencyKey, OperatorName, Problem, ProblemKind};
 use uuid::Uuid;
 use wire::balance::{CardQuery, MAX_BALANCES};
@@ -15,6 +18,10 @@ use wire::balance::{CardQuery, MAX_BALANCES};
 pub enum CounterError {
     #[error(transparent)]
     Refused(#[from] BalanceRefusal),
+    #[error("A gift card with this code exists already.")]
+    CodeTaken,
+    #[error("This order's payment page can't be changed now, so a gift card has to pay all of it.")]
+    NoPartPayment,
     #[error(transparent)]
     Failed(#[from] Problem),
 }
@@ -23,9 +30,19 @@ impl From<CounterError> for Problem {
     fn from(error: CounterError) -> Self {
         match error {
             CounterError::Refused(refusal) => refusal.into(),
+            CounterError::CodeTaken => Self::definite(409, ProblemKind::GiftCardRefused, error.to_string()).at("code"),
+            CounterError::NoPartPayment => Self::definite(409, ProblemKind::GiftCardRefused, error.to_string()),
             CounterError::Failed(problem) => problem,
         }
     }
+}
+
+#[derive(Debug)]
+pub struct NewCard {
+    pub cents: u64,
+    pub origin: CardOrigin,
+    /// The code on a plastic card, or that of a card which a restore has lost. Without one, the shop makes a code.
+    pub own_code: Option<CardCode>,
 }
 
 #[derive(Debug)]
@@ -62,28 +79,76 @@ impl GiftCards {
 
     pub async fn issue(
         &self,
-        cents: u64,
-        origin: CardOrigin,
+        new: NewCard,
         key: &IdempotencyKey,
         by: &OperatorName,
     ) -> Result<IssuedCard, CounterError> {
-        let code = self.keys.counter_code(by, key);
+        let NewCard { cents, origin, own_code } = new;
+        let form = own_code.as_ref().map(|_| self.keys.counter_draw(by, key).0.as_fields().0);
+        let code = own_code.unwrap_or_else(|| self.keys.counter_code(by, key));
         let id = self.keys.card_id(&code);
-        let card = Card { cents, ending: code.ending(), origin, order: None, expires_ms: None };
-        let stored = self.change_card(id, BalanceChange::Open(card), by).await?.balance.card();
-        if stored == Some(card) { Ok(IssuedCard { id, code }) } else { Err(BalanceRefusal::OtherAmount.into()) }
+        let card = Card { cents, ending: code.ending(), origin, order: None, expires_ms: None, form };
+        match self.open(id, card, by).await? {
+            Some(stored) if stored == card => Ok(IssuedCard { id, code }),
+            Some(stored) if stored.form != form => Err(CounterError::CodeTaken),
+            Some(_) | None => Err(BalanceRefusal::OtherAmount.into()),
+        }
     }
 
-    /// Takes a payment at the counter, and returns its draw.
-    pub async fn spend(
+    /// Adds a card unless the shop has one with this id, and returns the one that it has then.
+    pub(crate) async fn open(
+        &self,
+        id: BalanceId,
+        card: Card,
+        by: &OperatorName,
+    ) -> Result<Option<Card>, CounterError> {
+        let change = self.change_card(id, BalanceChange::Open(card), by).await?;
+        if change.is_new && !by.is_anonymous() {
+            let amount = Money::from_cents(card.cents).unwrap_or_default();
+            self.changes.record(by, Note::CardIssued(card.ending.to_string(), amount.to_string())).await;
+        }
+        Ok(change.balance.card())
+    }
+
+    /// Moves the `cents` that are left on a card to a new one. If this fails halfway, the same key completes it.
+    pub async fn replace(
+        &self,
+        old: &CardHistory,
+        cents: u64,
+        key: &IdempotencyKey,
+        by: &OperatorName,
+    ) -> Result<IssuedCard, CounterError> {
+        if old.block_reason() == Some(BlockReason::Unpaid) {
+            return Err(BalanceRefusal::Blocked.into());
+        }
+        let purpose = Purpose::Replacement(self.keys.card_id(&self.keys.counter_code(by, key)));
+        self.take(old.id, cents, purpose, key, by).await?;
+        self.issue(NewCard { cents, origin: CardOrigin::Replacement, own_code: None }, key, by).await
+    }
+
+    /// Records that a member of staff is about to see a card's code.
+    pub async fn record_showing(
+        &self,
+        id: BalanceId,
+        ending: CodeEnding,
+        by: &OperatorName,
+    ) -> Result<(), CounterError> {
+        self.change_card(id, BalanceChange::Reveal, by).await?;
+        self.changes.record(by, Note::CardShown(ending.to_string())).await;
+        Ok(())
+    }
+
+    /// Takes money that no order gets, and returns its draw.
+    pub async fn take(
         &self,
         id: BalanceId,
         cents: u64,
+        purpose: Purpose,
         key: &IdempotencyKey,
         by: &OperatorName,
     ) -> Result<DrawId, CounterError> {
         let draw = self.keys.counter_draw(by, key);
-        let take = BalanceChange::Take { draw, total: cents, purpose: Purpose::Counter, max_uses: None };
+        let take = BalanceChange::Take { draw, total: cents, purpose, max_uses: None };
         self.change_card(id, take, by).await.map(|_| draw)
     }
 
@@ -103,15 +168,27 @@ impl GiftCards {
         self.change_card(card.id, change, by).await.map(drop)
     }
 
-    pub async fn set_blocked(&self, id: BalanceId, is_blocked: bool, by: &OperatorName) -> Result<(), CounterError> {
-        self.change_card(id, if is_blocked { BalanceChange::Block } else { BalanceChange::Unblock }, by).await.map(drop)
+    /// A card that is blocked already keeps its reason.
+    pub async fn block(&self, card: &CardHistory, reason: BlockReason, by: &OperatorName) -> Result<(), CounterError> {
+        if card.balance.is_blocked {
+            return Ok(());
+        }
+        self.change_card(card.id, BalanceChange::BlockFor(reason), by).await.map(drop)
+    }
+
+    pub async fn unblock(&self, id: BalanceId, by: &OperatorName) -> Result<(), CounterError> {
+        self.change_card(id, BalanceChange::Unblock, by).await.map(drop)
     }
 
     /// Takes a card back whole. Fails if any of its `cents` are spent.
     pub async fn revoke(&self, id: BalanceId, cents: u64, by: &OperatorName) -> Result<(), CounterError> {
         let draw = DrawId(Uuid::new_v5(&id.0, b"revocation"));
         let take = BalanceChange::Take { draw, total: cents, purpose: Purpose::Revocation, max_uses: None };
-        self.change_card(id, take, by).await.map(drop)
+        let change = self.change_card(id, take, by).await?;
+        if let Some(card) = change.balance.card().filter(|_| change.is_new) {
+            self.changes.record(by, Note::CardRevoked(card.ending.to_string())).await;
+        }
+        Ok(())
     }
 
     /// Adds the cards that the shop does not have, and returns how many those were. After a failure, some may have been added.
@@ -122,6 +199,9 @@ impl GiftCards {
             let answers = self.change_all(&BalanceRequest { changes, by: by.clone(), cancelled_order: None }).await;
             let answers = answers.map_err(|problem| Problem { definite: problem.definite && added == 0, ..problem })?;
             added += answers.iter().flatten().filter(|answer| answer.is_new).count();
+        }
+        if added > 0 {
+            self.changes.record(by, Note::CardsImported(added)).await;
         }
         Ok(added)
     }

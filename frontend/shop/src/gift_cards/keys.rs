@@ -26,7 +26,7 @@ impl CodeKeys {
         BalanceId(Uuid::from_u128(self.hash(&["card", &code.canonical()])))
     }
 
-    /// The balance that counts the uses of a discount code.
+    /// The balance that counts the uses of a discount code from release 0.6.
     pub fn discount_id(&self, name: &CodeName) -> BalanceId {
         BalanceId(Uuid::from_u128(self.hash(&["discount", name.as_str()])))
     }

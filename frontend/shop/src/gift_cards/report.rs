@@ -2,6 +2,7 @@
 
 use super::GiftCards;
 use domain::Problem;
+use domain::balance::BlockReason;
 use domain::balance::history::CardFigures;
 use domain::balance::{BalanceId, Card};
 use order_rules::report::Period;
@@ -20,6 +21,12 @@ pub struct CardRow {
     pub issued_ms: u64,
     pub card: Card,
     pub figures: CardFigures,
+    /// Empty for a card that was bought online.
+    pub issuer: String,
+    /// The staff who have seen its code since, with commas between them.
+    pub viewers: String,
+    pub is_revoked: bool,
+    pub block_reason: Option<BlockReason>,
 }
 
 impl GiftCards {
@@ -40,9 +47,18 @@ impl GiftCards {
                 let Some((issued_ms, card)) = history.balance.issue else { continue };
                 before = Some((issued_ms, history.id));
                 let figures = history.figures(&times);
-                if figures != CardFigures::default() {
+                if figures != CardFigures::default() || times.contains(&issued_ms) {
                     report.total += figures;
-                    report.rows.push(CardRow { id: history.id, issued_ms, card, figures });
+                    report.rows.push(CardRow {
+                        id: history.id,
+                        issued_ms,
+                        card,
+                        figures,
+                        issuer: history.issuer().map(ToString::to_string).unwrap_or_default(),
+                        viewers: Vec::from_iter(history.viewers()).join(", "),
+                        is_revoked: history.is_revoked(),
+                        block_reason: history.block_reason(),
+                    });
                 }
             }
             if cards.len() < CardQuery::MAX_CARDS as usize {

@@ -4,12 +4,18 @@
 //! same change in the model in `tools/proof`.
 
 use crate::gift_cards::GiftCards;
+use crate::order_reader::OrderLookupError;
 use crate::stock::queues::Queues;
+use domain::OrderNumber;
+use domain::balance::history::CardHistory;
 use domain::balance::{BalanceChange, Card};
+use domain::balance::{BalanceId, BlockReason, Purpose};
 use domain::draw::BalanceEvent;
+use domain::event::{Event, EventKind};
 use domain::gift_card::{CardKey, OrderCard};
 use domain::order::Order;
 use domain::{Fulfilment, OperatorName, OrderId, Problem};
+use order_rules::balances::cards_in_circulation;
 use order_rules::balances::{BalanceStep, next_step, return_request, take_event, take_request};
 use order_rules::ledger::join;
 use serve::KeyedLock;
@@ -68,7 +74,7 @@ impl OrderBalances {
             BalanceStep::Take(draw) => take_event(draw, self.cards.change(&take_request(order, draw)).await?.err()),
             BalanceStep::Return(key, total) => {
                 let change = self.cards.change(&return_request(order, key, total)).await??;
-                if change.balance.is_blocked && order.draw_totals(key).kept() > 0 {
+                if change.balance.is_blocked && order.draw_totals(key).kept() > 0 && self.is_lost(key.balance).await? {
                     let warning = BalanceEvent::ReturnedToBlocked(key).into();
                     self.orders.add_event(order, warning, OperatorName::default()).await?;
                 }
@@ -81,32 +87,77 @@ impl OrderBalances {
             BalanceStep::Issue(card) => self.issue(order, card).await.map(|()| BalanceEvent::Issued(card.key))?,
             BalanceStep::Simulate => BalanceEvent::Simulated,
             BalanceStep::Block(round) => {
-                let id = self.cards.keys.order_card_id(order.id, CardKey::BOUGHT);
-                self.cards.set_blocked(id, true, &OperatorName::default()).await?;
-                BalanceEvent::Blocked(round)
+                self.follow_cards(order, round, false).await.map(|()| BalanceEvent::Blocked(round))?
             }
-            BalanceStep::Unblock(round) => self.unblock(order).await.map(|()| BalanceEvent::Unblocked(round))?,
+            BalanceStep::Unblock(round) => {
+                self.follow_cards(order, round, true).await.map(|()| BalanceEvent::Unblocked(round))?
+            }
+            BalanceStep::ReportCancellation { origin, is_from_checkout } => {
+                self.record_in(origin, BalanceEvent::PartCancelled { is_from_checkout }).await?;
+                BalanceEvent::CancellationReported
+            }
         };
         self.orders.add_event(order, event.into(), OperatorName::default()).await
     }
 
-    /// A card that staff have blocked stays so, because it may have been replaced.
-    async fn unblock(&self, order: &Order) -> Result<(), Problem> {
-        let id = self.cards.keys.order_card_id(order.id, CardKey::BOUGHT);
-        let entries = self.cards.history(id).await?.map(|card| card.entries).unwrap_or_default();
-        let blocks = entries.iter().filter(|entry| entry.change == BalanceChange::Block);
-        if blocks.max_by_key(|entry| entry.revision).is_some_and(|entry| entry.by.is_anonymous()) {
-            self.cards.set_blocked(id, false, &OperatorName::default()).await?;
+    async fn is_lost(&self, id: BalanceId) -> Result<bool, Problem> {
+        Ok(self.cards.history(id).await?.is_some_and(|card| card.block_reason() == Some(BlockReason::Lost)))
+    }
+
+    /// Blocks or unblocks the order's cards and their replacements, and tells the orders that they have paid for.
+    async fn follow_cards(&self, order: &Order, round: usize, is_paid: bool) -> Result<(), Problem> {
+        let mut ids: Vec<BalanceId> =
+            cards_in_circulation(order).map(|key| self.cards.keys.order_card_id(order.id, key)).collect();
+        while let Some(id) = ids.pop() {
+            // A replacement that was interrupted has no card.
+            let Some(card) = self.cards.history(id).await?.filter(|card| card.balance.card().is_some()) else {
+                continue;
+            };
+            self.set_block(&card, is_paid).await?;
+            // Read again, because the card may have paid just before its block.
+            for purpose in self.cards.history(id).await?.unwrap_or(card).purposes() {
+                match purpose {
+                    Purpose::Order(number) if is_paid => {
+                        self.record_in(number, BalanceEvent::CardPaid(id, round)).await?;
+                    }
+                    Purpose::Order(number) => self.record_in(number, BalanceEvent::CardUnpaid(id, round)).await?,
+                    Purpose::Replacement(replacement) => ids.push(replacement),
+                    Purpose::Counter | Purpose::Revocation | Purpose::LostInRestore => (),
+                }
+            }
         }
         Ok(())
     }
 
+    async fn set_block(&self, card: &CardHistory, is_paid: bool) -> Result<(), Problem> {
+        let change = match (is_paid, card.block_reason()) {
+            (false, _) => BalanceChange::BlockFor(BlockReason::Unpaid),
+            // A card that staff have blocked stays so, because it may have been replaced.
+            (true, Some(BlockReason::Unpaid)) => {
+                card.block_by_staff().map_or(BalanceChange::Unblock, BalanceChange::BlockFor)
+            }
+            (true, Some(BlockReason::Lost | BlockReason::Suspicion) | None) => return Ok(()),
+        };
+        self.cards.change_card(card.id, change, &OperatorName::default()).await?;
+        Ok(())
+    }
+
+    /// Records an event in another order. One that was lost with a disk must not hold this order up.
+    async fn record_in(&self, number: OrderNumber, event: BalanceEvent) -> Result<(), Problem> {
+        match self.orders.numbered(number).await {
+            Err(OrderLookupError::Unknown) => Ok(()),
+            other => self.orders.add_event(&other?.order, event.into(), OperatorName::default()).await.map(drop),
+        }
+    }
+
     async fn issue(&self, order: &Order, OrderCard { key, cents, origin }: OrderCard) -> Result<(), Problem> {
         let code = self.cards.keys.order_code(order.id, key);
-        let card = Card { cents, ending: code.ending(), origin, order: Some(order.number), expires_ms: None };
-        self.cards
-            .change_card(self.cards.keys.card_id(&code), BalanceChange::Open(card), &OperatorName::default())
-            .await?;
+        let card =
+            Card { cents, ending: code.ending(), origin, order: Some(order.number), expires_ms: None, form: None };
+        let gives_credit =
+            |event: &&Event| matches!(event.kind, EventKind::Booked(booking) if CardKey::from_booking(booking) == key);
+        let by = order.events.iter().find(gives_credit).map(|event| event.by.clone()).unwrap_or_default();
+        self.cards.open(self.cards.keys.card_id(&code), card, &by).await?;
         Ok(())
     }
 }

@@ -1,6 +1,7 @@
-//! Staff take a gift card as the payment of an order, give store credit for a return, or take an order's card back.
+//! A gift card pays for an order after its checkout. Staff also give store credit for a return, or take an order's card back.
 
 use super::OrderService;
+use crate::common::currency::smallest_payment;
 use crate::gift_cards::CounterError;
 use domain::balance::{BalanceId, BalanceRefusal};
 use domain::booking::{Booking, Direction, Method};
@@ -9,8 +10,10 @@ use domain::event::{EventKind, Return};
 use domain::gift_card::CardKey;
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind, Quantity};
+use order_rules::balances::{can_lower_online_payment, next_step};
 use order_rules::balances::{is_revoked, is_specimen, store_credit_cents};
 use order_rules::events::EventRequest;
+use order_rules::online_payment::rounds;
 use serve::clock;
 
 impl OrderService {
@@ -45,7 +48,7 @@ impl OrderService {
         let ending = balance.card().ok_or(BalanceRefusal::Unknown)?.ending;
         let cents = match balance.spendable_cents(clock::now_ms())? {
             0 => return Err(BalanceRefusal::Short(0).into()),
-            cents => cents.min(order.payment_due_cents()),
+            cents => self.share_of_card(order, cents)?,
         };
         if !states.is_available {
             return Err(
@@ -53,6 +56,33 @@ impl OrderService {
             );
         }
         Ok(Draw { kind: DrawKind::Card { ending, cents }, key })
+    }
+
+    /// Returns what a card with these cents pays. What it leaves has to be payable.
+    fn share_of_card(&self, order: &Order, cents: u64) -> Result<u64, CounterError> {
+        let due_cents = order.payment_due_cents();
+        if due_cents <= cents || !can_lower_online_payment(order) {
+            return Ok(cents.min(due_cents));
+        }
+        let share = cents.min(due_cents.saturating_sub(smallest_payment(&self.currency)));
+        let has_next_page = order.is_payment_deferred() || rounds::can_end_early(order, clock::trusted_ms());
+        if share > 0 && has_next_page { Ok(share) } else { Err(CounterError::NoPartPayment) }
+    }
+
+    /// Reads the payments for the gift cards that have paid for an order, and returns the order with any warning from that.
+    pub(super) async fn review_cards(&self, order: Order) -> Result<Order, Problem> {
+        let ids: Vec<BalanceId> =
+            order.all_draws().iter().filter(|draw| draw.cents() > 0).map(|draw| draw.key.balance).collect();
+        let cards = self.gift_cards.balances(&ids).await?;
+        let mut has_news = false;
+        for number in cards.values().filter_map(|balance| balance.card()?.order) {
+            let mut issuer = self.reader.by_number(number).await?;
+            // Its scheduled review finds what can't be read now.
+            drop(self.online_payments.review(&mut issuer).await);
+            has_news |= next_step(&issuer).is_some();
+            self.balances.follow(issuer).await;
+        }
+        Ok(if has_news { self.reader.by_number(order.number).await? } else { order })
     }
 
     /// Gives a card back what staff have taken from it by mistake.

@@ -1,16 +1,22 @@
 //! Staff correct an invoice, credit an amount, or cancel a line. `order_rules::corrections` decides.
 
 use super::OrderService;
+use super::documents::taxes::{at_new_place, taxed_zip_code};
 use document_text::Addressee;
+use domain::address::region_code;
+use domain::billing::Document;
 use domain::correction::{Credit, CreditReason, Reissue, ReissueReason, RemovalReason};
+use domain::customer::Country;
 use domain::customer::{CustomerId, PersonalText};
 use domain::delay::Reduction;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
+use domain::tax::Taxes;
 use domain::tax::{Exemption, TaxRate};
 use domain::{Fulfilment, ItemId, Money, OperatorName, Problem};
 use order_rules::corrections::{self, CorrectionError};
+use pricing::Destination;
 
 const MAX_RECIPIENT_CHARS: usize = 1_500;
 const MAX_RECIPIENT_LINES: usize = 12;
@@ -43,6 +49,8 @@ pub struct InvoiceChanges {
     pub replaces: String,
     pub recipient: Option<String>,
     pub vat_number: Option<String>,
+    /// Whether the books went to the recipient's address; see [`names_taxed_address`] for the default.
+    pub is_delivery_address: Option<bool>,
     pub rates: Vec<(ItemId, TaxRate)>,
     pub exemption: Option<Option<Exemption>>,
     pub reason: ReissueReason,
@@ -105,13 +113,22 @@ impl OrderService {
             .ok_or(CorrectionError::Outdated)?;
         changes.rates.iter().try_for_each(|(item, _)| corrections::check_line(order, *item))?;
         let old_taxes = order.invoice_taxes(invoice);
-        let taxes = corrections::corrected_taxes(
-            old_taxes.clone(),
-            &changes.rates,
-            changes.exemption.unwrap_or(old_taxes.exemption),
-        );
         let old_recipient = self.documents.recipient(invoice.letterhead.address).await?;
-        let recipient = changes.new_recipient(&old_recipient)?;
+        let mut recipient = changes.new_recipient(&old_recipient)?;
+        let (mut taxes, mut rates) = (old_taxes.clone(), changes.rates.clone());
+        if let Some(place) = self.new_place(order, invoice, changes, [&old_recipient, &recipient]).await? {
+            let settings = self.settings.loaded().await.map_err(Problem::from)?;
+            let moved = at_new_place(&settings, order, &old_taxes, &place, self.currency.confirmed()?);
+            recipient.taxed_zip_code = taxed_zip_code(&settings, order, Some(&place));
+            let has_moved = (moved.country, &moved.region) != (old_taxes.country, &old_taxes.region);
+            if has_moved || recipient.taxed_zip_code != old_recipient.taxed_zip_code {
+                // A rate that staff have left as it was follows the address.
+                let shown = Taxes { exemption: None, ..old_taxes.clone() };
+                rates.retain(|(item, rate)| shown.tax(*item).is_none_or(|tax| tax.rate != *rate));
+                taxes = moved;
+            }
+        }
+        let taxes = corrections::corrected_taxes(taxes, &rates, changes.exemption.unwrap_or(old_taxes.exemption));
         if let Some(earlier) = order.reissue_of(invoice.index) {
             let is_same = earlier.taxes == taxes && self.documents.recipient(Some(earlier.address)).await? == recipient;
             return if is_same { Ok(Plan::Repetition) } else { Err(CorrectionError::Outdated.into()) };
@@ -126,6 +143,36 @@ impl OrderService {
         let reissue =
             Reissue { replaces: invoice.index, address: CustomerId(uuid::Uuid::nil()), taxes, reason: changes.reason };
         Ok(Plan::Record(EventKind::Reissued(Box::new(reissue)), Some(recipient)))
+    }
+
+    /// Returns where the books went, if that may have changed since the invoice: by its new recipient, or by the order's address.
+    async fn new_place(
+        &self,
+        order: &Order,
+        invoice: &Document,
+        changes: &InvoiceChanges,
+        [old, new]: [&Addressee; 2],
+    ) -> Result<Option<Destination>, PlanError> {
+        if !order.is_delivery() {
+            return Ok(None);
+        }
+        let is_american = self.settings.current().is_american();
+        if is_american && changes.is_delivery_address.unwrap_or_else(|| names_taxed_address(order, old)) {
+            match american_place(new.address()) {
+                Some(place)
+                    if american_place(old.address()).as_ref() != Some(&place)
+                        || changes.is_delivery_address.is_some() =>
+                {
+                    return Ok(Some(place));
+                }
+                None if changes.is_delivery_address.is_some() => return Err(CorrectionError::Place.into()),
+                Some(_) | None => (),
+            }
+        }
+        if !corrections::has_moved_since(order, invoice) {
+            return Ok(None);
+        }
+        Ok(self.reader.customer(order).await.as_ref().and_then(Destination::from_customer))
     }
 
     /// Makes a correction, issues its documents, and starts its online refund. The outbox completes what fails after the event.
@@ -174,6 +221,25 @@ fn plan_removal(
 fn after_event(error: impl Into<Problem>) -> Problem {
     let problem = error.into();
     Problem { definite: problem.status < 500, ..problem }
+}
+
+/// Whether the invoice of a delivery is addressed to the American place for which it is taxed, and not to a billing address.
+pub fn names_taxed_address(order: &Order, recipient: &Addressee) -> bool {
+    let is_taxed = |place: Destination| place.zip_code() == recipient.taxed_zip_code.as_deref();
+    order.is_delivery() && american_place(recipient.address()).is_some_and(is_taxed)
+}
+
+/// Finds the state and the ZIP code in an address, as in `Madison, WI 53703` or `New York 10001-1234`.
+fn american_place(address: &str) -> Option<Destination> {
+    let words: Vec<&str> =
+        address.split(|sign: char| sign.is_whitespace() || sign == ',').filter(|word| !word.is_empty()).collect();
+    (1..words.len()).rev().find_map(|position| {
+        let state = |length: usize| {
+            region_code(Country::UNITED_STATES, &words[position.checked_sub(length)?..position].join(" "))
+        };
+        let place = Destination::new(Country::UNITED_STATES, Some([3, 2, 1].into_iter().find_map(state)?));
+        Some(place.with_postal_code(words[position])).filter(|place| place.zip_code().is_some())
+    })
 }
 
 impl InvoiceChanges {

@@ -22,6 +22,11 @@ impl OrderService {
         self.record_reduction(order, EventKind::Unobtainable(line), by).await
     }
 
+    /// Records that the customer keeps an order, knowing of its first so many new dates.
+    pub async fn accept_delay(&self, order: &Order, dates: usize, by: &OperatorName) -> Result<Order, Problem> {
+        self.orders.add_event(order, EventKind::DelayAccepted(dates), by.clone()).await
+    }
+
     /// Cancels the missing copies of a book at the customer's wish; after a withdrawal, only the withdrawn ones.
     pub async fn cancel_missing(&self, order: &Order, item: ItemId, by: &OperatorName) -> Result<Order, Problem> {
         let kept = if order.withdrawn_units(item) > 0 { order.wanted_units(item) } else { 0 };

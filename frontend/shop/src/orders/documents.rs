@@ -4,7 +4,7 @@
 //! `domain::billing` decides the amounts, `document_text::wording` writes the content, and an order replica gives the number.
 //! `order_mails.rs` mails the invoice.
 
-mod taxes;
+pub(super) mod taxes;
 
 use crate::common::currency::Currency;
 use crate::order_reader::OrderReader;
@@ -200,10 +200,8 @@ impl Documents {
             return Ok(AddresseeState::Unreadable);
         };
         let mut addressee = self.recipient_for(order, &customer);
-        let settings = self.settings.current();
-        let place = Destination::from_customer(&customer).or_else(|| settings.pricing.home.clone());
         addressee.taxed_zip_code =
-            place.filter(|_| settings.is_american()).and_then(|place| Some(place.zip_code()?.to_owned()));
+            taxes::taxed_zip_code(&self.settings.current(), order, Destination::from_customer(&customer).as_ref());
         Ok(AddresseeState::Ready(Some(self.customers.store(&addressee).await?)))
     }
 

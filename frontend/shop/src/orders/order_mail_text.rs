@@ -89,6 +89,10 @@ impl<'a> Opening<'a> {
             Mail::Changed(_) | Mail::Cancelled if order.has_written_off_copies() => {
                 Self { subject, text: texts.waiting().written_off(), button }
             }
+            Mail::Postponed(_) if order_rules::delays::needs_consent(order) => {
+                let words = texts.waiting();
+                Self { subject: words.consent_subject(), text: words.consent_text(), button: words.consent_button() }
+            }
             Mail::Unobtainable(_) if order.paid_cents() > 0 => {
                 Self { subject, text: texts.waiting().unobtainable_and_paid_text(), button }
             }

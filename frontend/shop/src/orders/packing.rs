@@ -69,7 +69,7 @@ impl OrderService {
         if to == Fulfilment::Cancelled || !order.fulfilment().next().contains(&to) {
             return Ok(true);
         }
-        let mut current = order.clone();
+        let mut current = Box::pin(self.review_cards(order.clone())).await.unwrap_or_else(|_| order.clone());
         let result = self.online_payments.review(&mut current).await;
         match step_obstacle(&current, to).filter(|obstacle| Some(*obstacle) != step_obstacle(order, to)) {
             Some(StepObstacle::Prohibition(prohibition)) => Err(prohibition.into()),

@@ -3,12 +3,12 @@
 pub mod lost;
 pub(crate) mod unreadable;
 
-use crate::common::currency::Currency;
+use crate::common::currency::{Currency, smallest_payment};
 use domain::OrderNumber;
 use domain::online_payment::PAYMENT_WINDOW_MS;
 use domain::order::Order;
 use order_rules::online_payment::payment_url;
-use payments::stripe::{Stripe, StripeApi, currency_for, minimum_cents};
+use payments::stripe::{Stripe, StripeApi, currency_for};
 use payments::{Failure, Item, Provider as _, SessionRequest};
 use settings::{SettingsStore, ShopSettings};
 use std::collections::BTreeMap;
@@ -338,7 +338,7 @@ fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 /// Returns the smallest online payment in cents, if this total is below it. An order that costs nothing needs no payment.
 #[must_use]
 pub fn unmet_minimum(total_cents: u64, shop_currency: &str) -> Option<u64> {
-    Some(minimum_cents(currency_for(shop_currency)?)).filter(|cents| (1..*cents).contains(&total_cents))
+    Some(smallest_payment(shop_currency)).filter(|cents| (1..*cents).contains(&total_cents))
 }
 
 #[cfg(test)]

@@ -152,7 +152,10 @@ impl Purchasing {
         let today = self.reader.settings.current().today();
         let items = queue.iter().flat_map(|listed| listed.order.open_lines()).map(|line| line.item);
         let books = self.reader.browse.known_books(items.collect()).await.unwrap_or_default();
-        books.into_values().filter(|book| book.state().is_promised(today) && book.state().embargo(today).is_none()).collect()
+        books
+            .into_values()
+            .filter(|book| book.state().is_promised(today) && book.state().embargo(today).is_none())
+            .collect()
     }
 
     /// Keeps the storefront from promising a late title for an earlier day.

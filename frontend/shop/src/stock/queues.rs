@@ -11,6 +11,7 @@ pub use unconfirmed::Outage;
 
 use super::split_delivery;
 use crate::books::browse::Browse;
+use crate::common::currency::{Currency, smallest_payment};
 use crate::order_reader::OrderReader;
 use crate::order_reader::listing::Tab;
 use domain::fulfilment::Remainder;
@@ -45,6 +46,7 @@ pub struct Queues {
     reader: Arc<OrderReader>,
     browse: Browse,
     settings: Arc<SettingsStore>,
+    currency: Arc<Currency>,
     /// False once a sweep has found no unconfirmed line, until the next outage. Most sweeps then needn't read the whole queue.
     may_have_unconfirmed_lines: AtomicBool,
 }
@@ -81,13 +83,14 @@ impl Queues {
 }
 
 impl Queues {
-    pub(crate) fn new(reader: &Arc<OrderReader>, catalogs: Arc<Catalogs>) -> Self {
+    pub(crate) fn new(reader: &Arc<OrderReader>, catalogs: Arc<Catalogs>, currency: &Arc<Currency>) -> Self {
         Self {
             orders: Arc::clone(&reader.orders),
             catalogs,
             reader: Arc::clone(reader),
             browse: reader.browse.clone(),
             settings: Arc::clone(&reader.settings),
+            currency: Arc::clone(currency),
             may_have_unconfirmed_lines: AtomicBool::new(false),
         }
     }
@@ -192,8 +195,11 @@ impl Queues {
         if Box::pin(self.is_paid_for_elsewhere(&order)).await.unwrap_or(true) {
             return order;
         }
-        let release =
-            WaitingAction::Release { day: settings.today(), pay_by_ms: settings.advance_deadline_ms(terms.payment) };
+        let release = WaitingAction::Release {
+            day: settings.today(),
+            pay_by_ms: settings.advance_deadline_ms(terms.payment),
+            smallest_cents: smallest_payment(&self.currency).try_into().unwrap_or(0),
+        };
         self.try_action(order, release).await
     }
 

@@ -301,8 +301,7 @@ impl Till {
             }
         }
         case.books.facts.take(item, copies);
-        let count =
-            BookCount::new(on_shelf.saturating_sub(copies.into()), Some(on_shelf.saturating_sub(sold.into())));
+        let count = BookCount::new(on_shelf.saturating_sub(copies.into()), Some(on_shelf.saturating_sub(sold.into())));
         if count.expected == Some(count.counted) {
             return Ok(AnswerOutcome::Corrected);
         }

@@ -1,11 +1,12 @@
 //! `/cart`: the visitor's cart, and the forms that change it. After a change, a form redirects to the cart with a message, so
 //! that a reload does not repeat the change. The message can restore a removed book.
 
+mod codes;
 mod numbers;
 mod toast;
 
 use super::checkout::waits::makes_two_orders;
-use super::discount::{self, CodeField, EnteredCode};
+use super::discount::{self, EnteredCode};
 use super::form::{self, LocalPath};
 use super::line::{CartWords, MergeWords};
 use super::obstacles::{Obstacles, limit_ahead, recent_orders};
@@ -14,6 +15,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use codes::{CartCodes, CodeEntry};
 use domain::sale::Basket;
 use domain::{ItemId, Money, Problem, ProblemKind, Quantity};
 use futures::future::join_all;
@@ -43,8 +45,7 @@ struct CartPage {
     frame: Frame,
     cart: CartWords,
     price_note: PriceNote,
-    /// `None` in a shop without discount codes.
-    code: Option<CodeField>,
+    codes: CartCodes,
     /// The discount, and what remains after it.
     discount_rows: Vec<TotalsRow>,
     /// What a delivery costs, or that the cart becomes two orders.
@@ -104,12 +105,6 @@ struct Done {
     emptied: Option<String>,
 }
 
-/// The field for a discount code, or a newsletter's link. An empty code removes the one that the browser remembers.
-#[derive(Default, Deserialize)]
-struct CodeQuery {
-    code: Option<String>,
-}
-
 /// The fields of the forms. `was` is the former number of copies in a line. The form on a book's page also sends `key` and
 /// `price`, which only a purchase uses.
 #[derive(Deserialize)]
@@ -139,7 +134,15 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
         }
         None => notice(&shop, texts, &done).await,
     };
-    Ok(render_page(&shop, &request, &mut session, StatusCode::OK, &cart, notice).await)
+    Ok(render_page(&shop, &request, &mut session, StatusCode::OK, &cart, notice, None).await)
+}
+
+/// Takes the field for codes. Its form is sent by POST, so that no gift card gets into an address.
+pub(super) async fn enter_code(shop: Data<Shop>, Form(entry): Form<CodeEntry>, request: HttpRequest) -> PageResult {
+    serve::intent::reject_cross_site(&request)?;
+    let mut session = visitor::owner_or_new(&request, &shop).await;
+    let cart = load_cart(&shop, &session, "/cart").await?;
+    Ok(render_page(&shop, &request, &mut session, StatusCode::OK, &cart, None, Some(entry)).await)
 }
 
 /// Returns the cart of this session, for the page at `href`.
@@ -345,7 +348,7 @@ async fn refused(
     let cart = load_cart(shop, session, "/cart").await?;
     let notice =
         Notice { title: title_of(shop, visitor::texts(request), item).await, text, alert: true, ..Notice::default() };
-    Ok(render_page(shop, request, session, status, &cart, Some(notice)).await)
+    Ok(render_page(shop, request, session, status, &cart, Some(notice), None).await)
 }
 
 /// Shows the cart with an error message about all of it.
@@ -358,7 +361,7 @@ pub(super) async fn with_alert(
     text: &'static str,
 ) -> HttpResponse {
     let notice = Notice { text, alert: true, ..Notice::default() };
-    render_page(shop, request, session, status, cart, Some(notice)).await
+    render_page(shop, request, session, status, cart, Some(notice), None).await
 }
 
 async fn render_page(
@@ -368,6 +371,7 @@ async fn render_page(
     status: StatusCode,
     cart: &Cart,
     notice: Option<Notice>,
+    entry: Option<CodeEntry>,
 ) -> HttpResponse {
     session.saw_in_cart(cart.units());
     let is_wrong = notice.as_ref().is_some_and(|notice| notice.alert);
@@ -377,9 +381,8 @@ async fn render_page(
     let words = CartWords::from_cart(shop, texts, cart, &[], true).await;
     let joined = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
     let merged = words.describe_merge(texts, cart, joined);
-    let query: CodeQuery = parse_pairs(request.query_string().as_bytes()).unwrap_or_default();
-    let typed = query.code.unwrap_or_else(|| discount::remembered(request));
-    let code = EnteredCode::check(shop, request, &typed, cart, &session.seen).await;
+    let entry = entry.unwrap_or_else(|| parse_pairs(request.query_string().as_bytes()).unwrap_or_default());
+    let (codes, code) = CartCodes::check(shop, request, entry, cart, &session.seen).await;
     let goods_cents = CartSnapshot::from(cart).total.unwrap_or_default();
     let goods_cents = goods_cents.saturating_sub(code.as_ref().map_or(0, EnteredCode::cents));
     let discount_rows = code.as_ref().and_then(|code| code.row(texts, &shop.currency)).map(|row| {
@@ -396,12 +399,11 @@ async fn render_page(
     }
     let price_note = PriceNote::new(shop, texts, &classes);
     let obstacles = obstacles(shop, request, session, cart, &words).await;
-    let empty_field = (!cart.lines.is_empty() && shop.buying.codes.are_offered().await).then(CodeField::default);
     let page = CartPage {
         frame,
         cart: words,
         price_note,
-        code: code.as_ref().map(|code| code.field(shop, texts, cart)).or(empty_field),
+        codes,
         discount_rows: discount_rows.unwrap_or_default(),
         delivery,
         notice,
@@ -409,6 +411,7 @@ async fn render_page(
         merged,
     };
     let response = discount::remember(request, code.as_ref(), private_page(status, &page));
+    let response = discount::remember_cards(request, &page.codes.card_codes.join(" "), response);
     visitor::with_session(shop, request, session, response)
 }
 

@@ -15,6 +15,7 @@ mod summary;
 pub(super) mod waits;
 
 use super::cart::in_words;
+use super::discount;
 use super::form::{owner, signed_out, verify_form_session};
 use super::give;
 use super::obstacles::{LOOKUP_TIMEOUT, recent_orders};
@@ -71,7 +72,8 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     }
     let form = timeout(LOOKUP_TIMEOUT, prefilled_form(&shop, &session, &orders)).await;
     let mut form = form.unwrap_or_else(|_| CheckoutForm::from_customer(None, &shop.settings.current()));
-    form.code = super::discount::remembered(&request);
+    form.code = discount::remembered(&request);
+    form.gift_cards = discount::remembered_cards(&request);
     if matches!(source, Source::Gift(_)) {
         form.is_gift = form::YES.into();
     }
@@ -112,7 +114,7 @@ pub(super) async fn submit(
     Form(fields): Form<Vec<(String, String)>>,
     request: HttpRequest,
 ) -> PageResult {
-    let form = CheckoutForm::from_fields(fields)?;
+    let mut form = CheckoutForm::from_fields(fields)?;
     let source = Source::from_request(&shop, &request)?;
     let token = Some(form.token.as_str());
     let session = match source {
@@ -126,11 +128,19 @@ pub(super) async fn submit(
         }
     };
     let key = form.key()?;
+    let entry = std::mem::take(&mut form.entry);
+    if !form.remove_code.is_empty() {
+        form.code.clear();
+    } else if discount::is_card(&shop, &request, &entry).await {
+        form.gift_card = entry;
+    } else if !entry.trim().is_empty() {
+        form.code = entry;
+    }
     let visit = CheckoutVisit { shop: &shop, request: &request, session, source, form, orders: Vec::new() };
     match visit.form.change()? {
         Some((item, quantity)) => visit.change_line(item, quantity).await,
         None if visit.form.is_update() => visit.show(Occasion::Update).await,
-        None => visit.order(key).await,
+        None => Box::pin(visit.order(key)).await,
     }
 }
 

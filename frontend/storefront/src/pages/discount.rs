@@ -1,24 +1,30 @@
 //! The discount code of a basket or a checkout: what it takes off, or why it does not.
 //!
-//! A cookie carries the code from a newsletter's link or the basket to the checkout. It is checked again on each page.
+//! A cookie carries the code from a newsletter's link or the basket to the checkout. It is checked again on each page. Customers type
+//! gift cards into the same field. A second cookie carries those, but only for a short while, because the browser may be shared.
 
 use actix_web::cookie::time::Duration;
 use actix_web::cookie::{Cookie, SameSite};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::Money;
+use domain::balance::BalanceRefusal;
 use domain::discount::{CodeName, discount_cents};
+use domain::gift_card::CardCode;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pricing::{Benefit, Destination, Discount, Inapplicable, QuoteLine, Scope};
 use public_api::v1::Cart;
 use session::Seen;
 use shop::Shop;
 use shop::buying::codes::CodeError;
+use shop::gift_cards::CardError;
 use shop::orders::totals::TotalsRow;
 use text::{Texts, countries};
 use web::visitor;
 
 const COOKIE: &str = "bookend-code";
 const LIFETIME: Duration = Duration::days(7);
+const CARD_COOKIE: &str = "bookend-card";
+const CARD_LIFETIME: Duration = Duration::minutes(20);
 
 /// A code that a customer has entered.
 pub(super) struct EnteredCode {
@@ -50,7 +56,7 @@ impl EnteredCode {
         seen: &Seen,
     ) -> Option<Self> {
         let name = Some(normal_name(typed)).filter(|name| !name.is_empty())?;
-        let discount = shop.buying.codes.discount(typed, visitor::address(request), &shop.pages).await;
+        let discount = shop.buying.codes.discount(typed, Some(visitor::address(request)), &shop.pages).await;
         let result = match (&discount, cart.offered_lines()) {
             (Err(error), _) => Err(*error),
             (Ok(_), Some(lines)) if lines.is_empty() => Ok(Vec::new()),
@@ -123,8 +129,34 @@ impl EnteredCode {
     }
 
     /// Whether it may apply later, with other books or on another day.
-    fn is_worth_keeping(&self) -> bool {
+    pub(super) fn is_worth_keeping(&self) -> bool {
         self.name.parse::<CodeName>().is_ok() && !matches!(self.result, Err(CodeError::Unknown | CodeError::Expired(_)))
+    }
+}
+
+/// Returns the label of the field for codes; `None` in a shop that has neither kind.
+pub(super) async fn field_label(shop: &Shop, texts: Texts) -> Option<&'static str> {
+    match (shop.buying.codes.are_offered().await, shop.settings.current().has_gift_cards()) {
+        (true, true) => Some(texts.gift_cards().code_or_card()),
+        (true, false) => Some(texts.discounts().code()),
+        (false, true) => Some(texts.gift_cards().card_code()),
+        (false, false) => None,
+    }
+}
+
+/// Whether a typed text is to be tried as a gift card, because it is no discount code. So a typo does not replace a code that applies.
+pub(super) async fn is_card(shop: &Shop, request: &HttpRequest, typed: &str) -> bool {
+    if typed.trim().is_empty() {
+        return false;
+    }
+    let from = Some(visitor::address(request));
+    match shop.buying.codes.discount(typed, from, &shop.pages).await {
+        Err(CodeError::Unknown) => true,
+        Err(CodeError::TooManyGuesses(_)) => typed.parse::<CardCode>().is_ok(),
+        Err(CodeError::Unavailable) => {
+            !matches!(shop.gift_cards.find(typed, from).await, Err(CardError::Refused(BalanceRefusal::Unknown)))
+        }
+        Ok(_) | Err(_) => false,
     }
 }
 
@@ -179,8 +211,31 @@ pub(super) fn remember(request: &HttpRequest, code: Option<&EnteredCode>, respon
     if is_typo || name == remembered(request) {
         return response;
     }
-    let cookie = Cookie::build(COOKIE, utf8_percent_encode(name, NON_ALPHANUMERIC).to_string()).path("/");
-    let cookie = cookie.max_age(if name.is_empty() { Duration::ZERO } else { LIFETIME });
+    with_cookie(request, (COOKIE, LIFETIME), name, response)
+}
+
+/// Returns the gift cards that this browser has entered in the basket, with spaces between them.
+pub(super) fn remembered_cards(request: &HttpRequest) -> String {
+    request.cookie(CARD_COOKIE).map(|cookie| cookie.value().to_owned()).unwrap_or_default()
+}
+
+pub(super) fn remember_cards(request: &HttpRequest, codes: &str, response: HttpResponse) -> HttpResponse {
+    if codes == remembered_cards(request) {
+        response
+    } else {
+        with_cookie(request, (CARD_COOKIE, CARD_LIFETIME), codes, response)
+    }
+}
+
+/// An empty value removes the cookie.
+fn with_cookie(
+    request: &HttpRequest,
+    (name, lifetime): (&'static str, Duration),
+    value: &str,
+    response: HttpResponse,
+) -> HttpResponse {
+    let cookie = Cookie::build(name, utf8_percent_encode(value, NON_ALPHANUMERIC).to_string()).path("/");
+    let cookie = cookie.max_age(if value.is_empty() { Duration::ZERO } else { lifetime });
     visitor::with_cookie(
         response,
         &cookie.http_only(true).same_site(SameSite::Lax).secure(visitor::is_https(request)).finish(),

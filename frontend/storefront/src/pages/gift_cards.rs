@@ -130,7 +130,7 @@ pub(super) async fn back() -> HttpResponse {
 pub(super) async fn check(shop: Data<Shop>, Form(form): Form<BalanceForm>, request: HttpRequest) -> PageResult {
     let session = verify_form_session(&shop, &request, Some(&form.token), PATH)?;
     let texts = visitor::texts(&request);
-    let found = shop.gift_cards.find(&form.gift_card, visitor::address(&request)).await;
+    let found = shop.gift_cards.find(&form.gift_card, Some(visitor::address(&request))).await;
     let answer = found.and_then(|card| describe_balance(&shop, texts, card));
     let status = match answer {
         Ok(_) => StatusCode::OK,
@@ -160,7 +160,7 @@ fn describe_balance(shop: &Shop, texts: Texts, card: FoundCard) -> Result<String
 pub(super) fn explain(texts: Texts, error: CardError) -> String {
     let words = texts.gift_cards();
     match error {
-        CardError::Refused(BalanceRefusal::Unknown) => words.unknown().into(),
+        CardError::Refused(BalanceRefusal::Unknown) => texts.discounts().unknown().into(),
         CardError::Refused(BalanceRefusal::Blocked) => words.blocked().into(),
         CardError::Refused(BalanceRefusal::Expired) => words.expired().into(),
         CardError::Refused(_) => words.empty().into(),

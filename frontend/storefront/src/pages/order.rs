@@ -1,12 +1,14 @@
 //! `/orders/{uuid}`: an order, for visitors who have its link. The link is a secret, so the page is neither cached nor named to
 //! other sites.
 
+pub(super) mod forms;
 pub(super) mod forwarding;
 mod online;
 
 use super::checkout::{FOUND, test_mode_note};
 use super::withdrawal::Undo;
 use actix_web::HttpRequest;
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{HeaderValue, REFERRER_POLICY, REFRESH};
 use actix_web::web::{Data, Path};
@@ -20,6 +22,7 @@ use domain::tracking::Tracking;
 use domain::{Fulfilment, Problem};
 use futures::future::join3;
 use online::{Arrival, PaymentStage};
+use order_rules::delays::needs_consent;
 use order_rules::split_delivery::Canceller;
 use order_rules::{advance_payment, balances, online_payment};
 use settings::{Setting, ShopSettings};
@@ -30,6 +33,7 @@ use shop::orders::progress::{self, Milestone, cards};
 use shop::orders::totals::Totals;
 use text::formats::Moment;
 use text::{Fact, Link, Texts};
+use uuid::Uuid;
 use web::failure::PageResult;
 use web::order_lines::OrderLine;
 use web::page::{Frame, cover_href, private_page};
@@ -100,6 +104,12 @@ struct OrderPage {
     cards: Vec<Link>,
     /// Whether the order waits for the confirmation of a gift card or a code.
     awaits_draws: bool,
+    /// The random number of the form for a gift card, if the customer can enter one.
+    card_form: Option<u32>,
+    card_refusal: Option<String>,
+    /// The number of new dates, if the customer has to say whether they keep the order.
+    open_delay: Option<usize>,
+    is_kept: bool,
     /// Where the books and the mails go.
     details: Vec<Fact>,
     /// The links to the documents, and to what the customer can do.
@@ -108,23 +118,33 @@ struct OrderPage {
 
 pub(super) async fn order(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
     let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
+    Ok(render(&shop, &request, order, StatusCode::OK, None).await)
+}
+
+async fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    order: Order,
+    status: StatusCode,
+    card_refusal: Option<String>,
+) -> HttpResponse {
     let (order, failure) = &shop.orders.follow_money(order).await;
     let now_ms = serve::clock::trusted_ms();
     let arrival = Arrival::from_query(request.query_string());
     let stage = PaymentStage::new(order, arrival, shop.orders.payments.page_url(order), now_ms);
     let handover = if order.is_delivery() { Handover::Delivery } else { Handover::Collection };
-    let texts = visitor::texts(&request);
+    let texts = visitor::texts(request);
     let (lines, books, customer) =
-        join3(OrderLine::all(&shop, texts, order), shop.order_reader.books(order), shop.order_reader.customer(order))
+        join3(OrderLine::all(shop, texts, order), shop.order_reader.books(order), shop.order_reader.customer(order))
             .await;
     let cover = async |book: Option<_>| Some(cover_href(&*shop.books.browse.with_details(book?).await));
     let covers = futures::future::join_all(books.into_iter().map(cover)).await;
-    let session = visitor::session(&request, &shop.people.signer);
+    let session = visitor::session(request, &shop.people.signer);
     let also: Vec<_> = order.also.iter().map(|number| number.short()).collect();
-    let frame = Frame { style: &ORDER_STYLE_HREF, ..Frame::titled(&request, texts.order_name(order)).unlisted() };
+    let frame = Frame { style: &ORDER_STYLE_HREF, ..Frame::titled(request, texts.order_name(order)).unlisted() };
     let settings = shop.settings.current();
     let page = OrderPage {
-        frame: session.iter().fold(frame, |frame, session| frame.with_session(&shop, session)),
+        frame: session.iter().fold(frame, |frame, session| frame.with_session(shop, session)),
         href: format!("/orders/{}", order.id),
         own: session.is_some_and(|session| session.buyers().any(|buyer| buyer == order.buyer)),
         title: texts.order_name(order),
@@ -138,7 +158,7 @@ pub(super) async fn order(shop: Data<Shop>, id: Path<String>, request: HttpReque
         },
         is_open: !order.fulfilment().next().is_empty(),
         milestones: progress::milestones(texts, order),
-        outlook: outlook(&shop, texts, order).await,
+        outlook: outlook(shop, texts, order).await,
         tracking: order.tracking().filter(|_| order.fulfilment() == Fulfilment::Shipped).cloned(),
         mail_notice: customer
             .as_ref()
@@ -156,7 +176,7 @@ pub(super) async fn order(shop: Data<Shop>, id: Path<String>, request: HttpReque
         amount_to_pay: texts.money(order.sold_cents(), &shop.currency),
         deadline: advance_payment::deadline_ms(order).map(|ms| texts.deadline(ms, settings.zone())),
         test_note: is_test(&settings, order).then(|| match stage {
-            Some(PaymentStage::Payable(_)) => test_mode_note(&shop, texts),
+            Some(PaymentStage::Payable(_)) => test_mode_note(shop, texts),
             _ => texts.payments().test_payment(),
         }),
         // Ordering again would give awaited copies to the next customer, and lose the terms that staff have agreed.
@@ -168,18 +188,27 @@ pub(super) async fn order(shop: Data<Shop>, id: Path<String>, request: HttpReque
         offers_refill: is_abandoned(order) && !order.is_gift() && !order.buys_gift_card(),
         cards: card_links(texts, &shop.currency, order),
         awaits_draws: balances::awaits_draws(order),
+        card_form: (settings.has_gift_cards() && balances::takes_customers_card(order))
+            .then(|| Uuid::new_v4().as_fields().0.max(1)),
+        card_refusal,
+        open_delay: needs_consent(order).then(|| order.postponements().count()),
+        is_kept: request.query_string() == forms::KEPT && order.is_waiting() && !needs_consent(order),
         has_books: !order.buys_gift_card(),
         is_gift: order.is_gift(),
         has_later_order: order.later_order().is_some(),
-        unpaid_later_order: unpaid_later_order(&shop, texts, order).await.filter(|_| stage.is_none()),
+        unpaid_later_order: unpaid_later_order(shop, texts, order).await.filter(|_| stage.is_none()),
         stage,
         details: details(&settings, texts, order, customer.as_ref()),
-        links: links(&shop, &request, order),
+        links: links(shop, request, order),
     };
-    let mut answer = private_page(StatusCode::OK, &page);
+    let mut answer = private_page(status, &page);
     // With `no-referrer`, a browser hides the origin of the page's forms too, and the shop refuses them over plain HTTP.
-    let policy =
-        if page.stage.is_some() || page.offers_refill || page.awaits_draws { "same-origin" } else { "no-referrer" };
+    let has_form = page.stage.is_some()
+        || page.offers_refill
+        || page.awaits_draws
+        || page.card_form.is_some()
+        || page.open_delay.is_some();
+    let policy = if has_form { "same-origin" } else { "no-referrer" };
     answer.headers_mut().insert(REFERRER_POLICY, HeaderValue::from_static(policy));
     if let Some(stage) = &page.stage {
         answer.headers_mut().insert(REFRESH, stage.refresh_s(order, now_ms).into());
@@ -187,12 +216,12 @@ pub(super) async fn order(shop: Data<Shop>, id: Path<String>, request: HttpReque
     if page.awaits_draws {
         answer.headers_mut().insert(REFRESH, DRAWS_REFRESH_S.into());
     }
-    if forwarding::is_requested(&request) {
+    if forwarding::is_requested(request) {
         // If the provider does not answer, its page won't either.
         let url = page.stage.as_ref().and_then(PaymentStage::url).filter(|_| failure.is_none());
-        answer = forwarding::perform(&request, order, url, answer);
+        answer = forwarding::perform(request, order, url, answer);
     }
-    Ok(answer)
+    answer
 }
 
 async fn outlook(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {

@@ -132,6 +132,15 @@ texts! {
         odd_rate(rate):
             en "Check the tax rate: according to your settings, {rate}% doesn’t apply to this order.",
             de "Prüfen Sie den Steuersatz: Ihre Einstellungen sehen für diese Bestellung keinen Satz von {rate} % vor.";
+        place: en "Where did the books go?", de "Wohin ging die Ware?";
+        went_there: en "To this address", de "An diese Anschrift";
+        went_elsewhere: en "To the order’s delivery address", de "An die Lieferanschrift der Bestellung";
+        place_hint:
+            en "Another state or ZIP code changes the tax, unless you enter new rates below.",
+            de "Ein anderer Staat oder ZIP-Code ändert die Steuer, sofern Sie unten keine neuen Sätze eingeben.";
+        no_place:
+            en "The books went to this address, so it needs a state and a ZIP code, such as WI 53703.",
+            de "Die Ware ging an diese Anschrift. Sie braucht daher Staat und ZIP-Code, etwa WI 53703.";
         short_vat_number:
             en "Check the VAT number: it is unusually short.",
             de "Prüfen Sie die USt-IdNr.: Sie ist ungewöhnlich kurz.";

@@ -42,9 +42,6 @@ texts! {
             de "Auf Ihrem Gutschein …{ending} sind noch {amount}.";
         valid_until(day): en "It’s valid until {day}.", de "Er gilt bis zum {day}.";
 
-        unknown:
-            en "We don’t know this gift card. Please check the code and try again.",
-            de "Diesen Gutschein kennen wir nicht. Bitte prüfen Sie den Code und versuchen Sie es noch einmal.";
         blocked: en "This gift card has been blocked. Please contact us.", de "Dieser Gutschein ist gesperrt. Bitte wenden Sie sich an uns.";
         expired: en "This gift card has expired. Please contact us.", de "Dieser Gutschein ist abgelaufen. Bitte wenden Sie sich an uns.";
         empty:
@@ -61,7 +58,22 @@ texts! {
         smallest_rest(amount): en "We can’t charge less than {amount} for the rest.", de "Der Restbetrag muss mindestens {amount} betragen.";
         left_to_pay: en "Left to pay", de "Noch zu zahlen";
         covers_all: en "Your gift card covers this order, so there’s nothing more to pay.", de "Ihr Gutschein deckt diese Bestellung. Sie müssen nichts weiter bezahlen.";
-        first_order_only: en "Gift cards pay towards the first of your two orders.", de "Gutscheine werden auf die erste Ihrer beiden Bestellungen angerechnet.";
+        first_order_only:
+            en "Gift cards pay towards the first of your two orders. You can enter a card for the second on its own page.",
+            de "Gutscheine gelten für die erste Ihrer beiden Bestellungen. Für die zweite können Sie einen Gutschein auf deren Seite eingeben.";
+        pay_with_card: en "Pay with a gift card", de "Mit Gutschein bezahlen";
+        no_part_payment:
+            en "At the moment, a gift card has to cover the whole amount of this order, and this one doesn’t. Nothing was taken from it.",
+            de "Ein Gutschein muss zurzeit den ganzen Betrag dieser Bestellung decken, und dieser reicht nicht. Es wurde nichts abgebucht.";
+        card_unpaid:
+            en "The gift card for this order has been blocked, because the payment for it was reversed. Please contact us.",
+            de "Der Gutschein für diese Bestellung ist gesperrt, weil die Zahlung dafür zurückgebucht wurde. Bitte wenden Sie sich an uns.";
+        being_confirmed:
+            en "We can’t confirm your gift card just now, and will keep trying. Please look at this page again in a few minutes.",
+            de "Wir können Ihren Gutschein gerade nicht bestätigen und versuchen es weiter. Bitte sehen Sie in ein paar Minuten noch einmal nach.";
+        code_or_card: en "Discount code or gift card", de "Rabattcode oder Gutschein";
+        at_checkout: en "We’ll take it off your total at the checkout.", de "Wir ziehen das Guthaben an der Kasse ab.";
+        remove_card: en "Remove card", de "Gutschein entfernen";
         charged_now:
             en "We’ll take the amount from your gift card now, and put it back if the order is cancelled.",
             de "Wir buchen den Betrag jetzt vom Gutschein ab und schreiben ihn wieder gut, falls die Bestellung storniert wird.";

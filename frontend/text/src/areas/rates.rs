@@ -52,6 +52,12 @@ texts! {
         invoice_hint:
             en "With an invoice, you send the parcel before you’re paid. If only staff can offer that, customers need another way to pay for a delivery: set up Stripe or tick a method under Payment.",
             de "Beim Kauf auf Rechnung versenden Sie, bevor das Geld da ist. Wenn nur das Team das anbieten darf, braucht die Kundschaft eine andere Zahlungsart für Lieferungen: Richten Sie unter „Zahlung“ Stripe ein, oder kreuzen Sie dort eine an.";
+        taxed_address: en "Local rate for deliveries", de "Örtlicher Satz bei Versand";
+        by_destination: en "By the customer’s address", de "Nach der Anschrift des Kunden";
+        by_origin: en "By my shop’s address, if in this state", de "Nach der Anschrift des Ladens, wenn im selben Staat";
+        delivery_tax: en "Delivery charge", de "Versandkosten";
+        taxed: en "Taxed like the goods", de "Besteuert wie die Ware";
+        untaxed: en "Not taxed", de "Nicht besteuert";
         nationwide:
             en "This would tax customers in every state, including those without sales tax. Most shops collect tax only in their own state, so choose that instead. If you do mean the whole United States, save again.",
             de "Damit zahlt die Kundschaft in allen Bundesstaaten Steuer, auch in denen ohne Sales Tax. Die meisten Läden erheben sie nur im eigenen Bundesstaat; wählen Sie also diesen. Wenn Sie wirklich die ganzen USA meinen, speichern Sie noch einmal.";

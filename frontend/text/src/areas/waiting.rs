@@ -93,6 +93,17 @@ texts! {
         postponed_text:
             en "The date we’re expecting your books has changed. If you’d rather not wait, you can cancel free of charge on your order page.",
             de "der Termin für Ihre Bücher hat sich geändert. Wenn Sie nicht warten möchten, können Sie auf der Seite Ihrer Bestellung kostenlos stornieren.";
+        consent_subject: en "Would you like to keep your order?", de "Möchten Sie Ihre Bestellung behalten?";
+        consent_text:
+            en "We’re sorry: your books will take much longer than we told you. Please tell us on your order page whether you’d like to wait, or cancel for a full refund. If we don’t hear from you, we may have to cancel and refund your order.",
+            de "Ihre Bücher brauchen leider deutlich länger als angekündigt. Bitte sagen Sie uns auf der Seite Ihrer Bestellung, ob Sie warten oder gegen volle Erstattung stornieren möchten. Hören wir nichts von Ihnen, müssen wir die Bestellung womöglich stornieren und erstatten.";
+        consent_button: en "Keep or cancel your order", de "Bestellung behalten oder stornieren";
+        consent_question:
+            en "Your books will take much longer than we told you. Would you like to keep your order? You can also cancel it for a full refund, now or at any time until it’s ready.",
+            de "Ihre Bücher brauchen deutlich länger als angekündigt. Möchten Sie Ihre Bestellung behalten? Sie können sie auch gegen volle Erstattung stornieren, jetzt oder jederzeit, bis sie fertig ist.";
+        keep_order: en "Keep my order", de "Bestellung behalten";
+        cancel_instead: en "Cancel instead", de "Lieber stornieren";
+        order_kept: en "Thank you for waiting. We’ll keep your order.", de "Danke für Ihre Geduld. Ihre Bestellung bleibt bestehen.";
         unobtainable_subject: en "A book you ordered is no longer available", de "Ein Buch ist nicht mehr lieferbar";
         unobtainable_text:
             en "We’re sorry, but we can’t get hold of a book you ordered. You won’t have to pay for it.",

@@ -46,6 +46,14 @@ wording! {
         PageDeleted(title): en "Deleted the page “{title}”.", de "Seite „{title}“ gelöscht.";
         PageRestored(title): en "Restored the page “{title}”.", de "Seite „{title}“ wiederhergestellt.";
         CodeSaved(code): en "Saved the discount code {code}.", de "Rabattcode {code} gespeichert.";
+        CardIssued(ending, amount):
+            en "Issued the gift card ending in {ending} for {amount}.",
+            de "Gutschein mit der Endung {ending} über {amount} ausgestellt.";
+        CardShown(ending):
+            en "Showed the code of the gift card ending in {ending}.",
+            de "Code des Gutscheins mit der Endung {ending} angezeigt.";
+        CardRevoked(ending): en "Cancelled the gift card ending in {ending}.", de "Gutschein mit der Endung {ending} storniert.";
+        CardsImported(count): en "Gift cards imported: {count}.", de "Importierte Gutscheine: {count}.";
         CodeDeleted(code): en "Deleted the discount code {code}.", de "Rabattcode {code} gelöscht.";
         DiscountGiven(order): en "Gave a discount on order {order}.", de "Rabatt auf die Bestellung {order} gewährt.";
         ClockConfirmed:

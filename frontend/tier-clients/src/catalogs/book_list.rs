@@ -2,6 +2,7 @@
 
 use super::{CatalogAnswer, Catalogs, CatalogsError};
 use cluster::Member;
+use domain::promotion::SaleLimit;
 use domain::{ItemId, ItemState, Money, Problem, ProblemKind, timeouts};
 use futures::StreamExt as _;
 use serde::Serialize;
@@ -33,6 +34,14 @@ impl Catalogs {
     /// As [`Self::archive`].
     pub async fn set_promotions(&self, request: &PromotionRequest) -> Result<Vec<ItemState>, Problem> {
         self.change_books(paths::PROMOTIONS, request).await
+    }
+
+    /// Gives all open promotions this limit, and returns how many that has changed.
+    ///
+    /// # Errors
+    /// As [`Self::archive`].
+    pub async fn limit_sales(&self, limit: Option<SaleLimit>) -> Result<usize, Problem> {
+        self.post_to_any(paths::SALE_LIMIT, &limit).await
     }
 
     /// Returns the lowest price of each book in the 30 days before a promotion.

@@ -72,11 +72,21 @@ impl Catalogs {
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
         let reference = key.map_or_else(|| format!("delta-{}", uuid::Uuid::new_v4()), key_reference);
-        self.adjust(&StockAdjustment { item, delta: units, reference, is_restock: false, by: by.clone() }, key.is_none()).await
+        self.adjust(
+            &StockAdjustment { item, delta: units, reference, is_restock: false, by: by.clone() },
+            key.is_none(),
+        )
+        .await
     }
 
     /// Like [`Self::add_units`], for copies that were returned or found.
-    pub async fn restock(&self, item: ItemId, copies: u64, key: &IdempotencyKey, by: &OperatorName) -> Result<ItemState, Problem> {
+    pub async fn restock(
+        &self,
+        item: ItemId,
+        copies: u64,
+        key: &IdempotencyKey,
+        by: &OperatorName,
+    ) -> Result<ItemState, Problem> {
         let (delta, reference) = (copies.cast_signed(), key_reference(key));
         self.adjust(&StockAdjustment { item, delta, reference, is_restock: true, by: by.clone() }, false).await
     }

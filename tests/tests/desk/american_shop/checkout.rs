@@ -133,3 +133,22 @@ async fn an_american_browser_does_not_change_the_english_of_another_shop() {
     page.has_status(200).has_text(&["Your basket"]);
     assert_has(&page.text, &["Deutsch"]);
 }
+
+#[tokio::test]
+async fn a_local_zip_code_selects_the_local_rate_unless_the_customer_has_chosen() {
+    let service = start().await;
+    service
+        .submits(
+            "/desk/settings",
+            &[("delivery", "US 4; name Media Mail\nUS 10; name Priority\nUS 0; name Local; codes 53703")],
+        )
+        .await;
+    let to_madison =
+        [&TO_PORTLAND[..5], &[("city", "Madison"), ("region", "WI"), ("postal_code", "53703")], &TO_PORTLAND[8..]]
+            .concat();
+    for (rate, sum) in [("Media Mail", "Shipping (Local) Free"), ("Priority", "Shipping (Priority) $10.00")] {
+        let buyer = service.shop.customer();
+        let page = open_checkout(&buyer, 1, rate).await;
+        submit(&buyer, &page, &[&to_madison, &[("delivery_rate", rate), ("update", "1")]]).await.has_text(&[sum]);
+    }
+}

@@ -91,3 +91,60 @@ async fn a_table_of_the_whole_country_reaches_every_frontend() {
     let other = service.desk.at(service.shop.url("frontendB"));
     other.wait_for_text(PAGE, &["ZIP codes 45,000", "53703: 5.862%"]).await;
 }
+
+#[tokio::test]
+async fn a_corrected_invoice_is_reported_under_its_new_address() {
+    let service = start().await;
+    use_table(&service, TABLE).await;
+    let (typed, edited) = (order(&service, MADISON, "Priority").await, order(&service, MADISON, "Priority").await);
+    for order in [&typed, &edited] {
+        order.pack_and_read_invoice(&service).await;
+    }
+    let correct = async |order, recipient, went_there| {
+        let form = [("reason", "recipient"), ("recipient", recipient), ("went_there", went_there), ("rate-1", "5.5")];
+        crate::corrections::confirms(&service, order, "invoice", &form).await;
+    };
+    correct(&typed, "Ann Lee\n1 Elm St\nMilwaukee, Wisconsin 53202-1234", "yes").await;
+    let [city, region, code] = PORTLAND;
+    let address =
+        [("country", "US"), ("street", "1 Elm St"), ("city", city), ("region", region), ("postal_code", code)];
+    edited.submit(&service, "/customer", &[&address[..], &[("name", "Ann Lee"), ("email", BUYER)]].concat()).await;
+    correct(&edited, "Head office\nBoston MA 02134", "no").await;
+
+    let rows =
+        ["OR,97201,,30.00,0.00,30.00,USD,", "WI,53202,7.9,30.00,2.37,32.37,USD,", "WI,53703,5.5,0.00,0.00,0.00,USD,"];
+    assert_eq!(service.report("zip-codes.csv", 1).await, rows);
+}
+
+#[tokio::test]
+async fn a_state_can_tax_by_the_shops_address_and_spare_the_delivery() {
+    let service = start().await;
+    service
+        .submits(
+            "/desk/settings",
+            &[("region", "VA"), ("address", "1 Main St\nRoanoke VA 24011"), ("vat", "US-VA 5.3")],
+        )
+        .await;
+    use_table(&service, "State,ZIP,Rate\nVA,24011,5.3\nVA,23185,7\n").await;
+    service.submits("/desk/settings", &[("delivery", "US 5")]).await;
+    let order = async || {
+        let customer = super::customer(["Williamsburg", "VA", "23185"], "");
+        PlacedOrder::place_for(&service, &[(1, 2)], Some(customer)).await
+    };
+    assert_eq!(tax_cents(&order().await.json), 315);
+
+    let row = [
+        ("vat.0.place", "US-VA"),
+        ("vat.0.rate", "5.3"),
+        ("vat.0.taxed_address", "origin"),
+        ("vat.0.delivery_tax", "untaxed-delivery"),
+    ];
+    service.submits("/desk/settings", &[&row[..], &[("vat.shown", "US-VA 5.3")]].concat()).await;
+    let order = order().await;
+    assert_eq!((tax_cents(&order.json), &order.json["total_cents"]), (212, &4712.into()));
+    order.pack_and_read_invoice(&service).await;
+    assert_eq!(
+        service.report("zip-codes.csv", 2).await,
+        ["24011,0,5.00,0.00,5.00,USD,", "24011,5.3,40.00,2.12,42.12,USD,"]
+    );
+}

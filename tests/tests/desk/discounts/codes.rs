@@ -232,3 +232,22 @@ async fn a_form_that_was_opened_earlier_undoes_no_edit_of_a_code() {
     let undo = [&form[..], &[("former", &former)]].concat();
     service.posts("/desk/discounts/code", &undo).await.has_status(422).has_text(&["already have a code"]);
 }
+
+#[tokio::test]
+async fn the_uses_of_a_code_follow_the_code_and_not_its_name() {
+    let service = start(&[FREE_PRICES]).await;
+    let once = ("max_uses", "1");
+    let orders = async |status, name| order_with_code(&service, status, &[(1, 1)], &ada(EMAIL), name).await;
+    save_code(&service, "SPRING", "percent", "10", &[once]).await;
+    orders(201, "SPRING").await;
+    save_code(&service, "SUMMER", "percent", "10", &[once, ("former", "SPRING")]).await;
+    orders(409, "SUMMER").await;
+    save_code(&service, "SPRING", "percent", "20", &[once]).await;
+    orders(201, "SPRING").await;
+
+    // Undo brings the uses back too.
+    let deleted = service.follows("/desk/discounts", &[("delete", "SUMMER")]).await;
+    let shown = tests::hidden(&deleted.text, "shown").expect("a form").replace("&#34;", "\"");
+    save_code(&service, "SUMMER", "percent", "10", &[once, ("shown", &shown)]).await;
+    orders(409, "SUMMER").await;
+}

@@ -1,8 +1,11 @@
-//! Seeded purchases with sales, codes and gift cards, which are then split, cancelled, returned and corrected. What the checkout shows, and
+//! Seeded purchases with sales, codes and gift cards, which are then split, cancelled, returned and corrected. Some wait for promised
+//! copies, some are paid with a card at the counter and rung up at the till, and some cards are charged back. What the checkout shows, and
 //! what is charged, invoiced, refunded and reported, must agree to the cent.
 
 use super::{cancel_copies, with_cart};
 use crate::corrections::confirms;
+use crate::gift_cards::chargebacks::dispute;
+use crate::gift_cards::selling::buy_online;
 use crate::small_shop;
 use crate::trade::checkout::submit;
 use futures::{StreamExt as _, stream};
@@ -17,15 +20,17 @@ use tests::discounts::{FREE_PRICES, put_on_sale, save_code};
 use tests::gift_cards::GiftCard;
 use tests::online::{Money, PayingShop};
 use tests::service::{Service, TASK_TIMEOUT, until_status};
-use tests::special_orders::SUPPLIERS;
+use tests::special_orders::{SUPPLIERS, in_days};
 use tests::trade::PlacedOrder;
-use tests::{ApiClient, hidden, wait_until};
+use tests::{ApiClient, hidden, till, wait_until};
 use uuid::Uuid;
 
 const SEED: u64 = 98;
 const MAX_PURCHASES: u32 = 20;
 /// The articles up to this id are in stock. Each purchase can also wait for a book of its own.
 const IN_STOCK: u32 = 8;
+/// The purchase that is paid in the shop.
+const AT_THE_COUNTER: u32 = 1;
 const CODES: [&str; 5] = ["", "PERCENT", "AMOUNT", "GIFTS", "POST"];
 
 /// An order, and what the test has done with it.
@@ -38,16 +43,15 @@ struct Part {
     credited_cents: u64,
     /// The card that has paid for a part of it or all, and its value.
     card: Option<(GiftCard, u64)>,
+    /// What that card has paid.
+    card_cents: u64,
+    /// The order with which that card was bought online, and the id of its payment.
+    card_purchase: Option<(PlacedOrder, String)>,
 }
 
 impl Part {
     fn api(&self) -> String {
         format!("/orders/{}", self.order.short_number())
-    }
-
-    /// What its card has paid.
-    fn card_cents(&self) -> u64 {
-        self.order.json["gift_card_cents"].as_u64().unwrap_or(0)
     }
 
     /// The price of one copy, and its regular price, as the order had them when it was placed.
@@ -67,12 +71,12 @@ fn sum(rows: &Value, name: &str) -> i64 {
 }
 
 async fn start(tax_mode: &str, rng: &mut SmallRng) -> PayingShop {
-    let mut stock = String::from("id,title,topic,tax_class,price,units,supply\n");
+    let mut stock = String::from("id,sku,title,topic,tax_class,price,units,supply\n");
     for id in 1..=IN_STOCK + MAX_PURCHASES {
         let kind = if id <= IN_STOCK && id % 2 == 0 { "gifts,standard" } else { "novels," };
         let supply = if id <= IN_STOCK { "900," } else { "0,Example Wholesale" };
         let price = format!("{}.{:02}", rng.random_range(12..30), rng.random_range(0..100));
-        writeln!(stock, "{id},Article {id},{kind},{price},{supply}").expect("a text");
+        writeln!(stock, "{id},A{id},Article {id},{kind},{price},{supply}").expect("a text");
     }
     let settings = [
         FREE_PRICES,
@@ -81,10 +85,12 @@ async fn start(tax_mode: &str, rng: &mut SmallRng) -> PayingShop {
         ("tax_mode", tax_mode),
         ("delivery", "DE 4.90; 0 from 90"),
         ("delivery_payments", "in-advance online"),
+        ("collection_payments", "online"),
         ("prepayment", "yes"),
         ("stripe_key", stripe_double::KEY),
     ];
     let shop = PayingShop::start_with_settings(small_shop(), &stock, &settings).await;
+    shop.stripe.pretend_live_mode();
     put_on_sale(&shop.service, &[("books", "1.2.9.12.15"), ("percent", "33")]).await;
     save_code(&shop.service, "PERCENT", "percent", "15", &[]).await;
     save_code(&shop.service, "AMOUNT", "amount", "5", &[("minimum", "15")]).await;
@@ -103,8 +109,19 @@ struct Story<'a> {
 impl Story<'_> {
     async fn play(mut self) -> Vec<Part> {
         let awaited = self.nth.is_multiple_of(3).then_some(IN_STOCK + 1 + self.nth);
+        if let Some(item) = awaited.filter(|_| self.is_edition_limited()) {
+            let (service, book) = (&self.shop.service, format!("/desk/books/{item}"));
+            service.submits(&format!("{book}/edit"), &[("stock_only", "yes"), ("on_sale", &in_days(20))]).await;
+            service.submits(&book, &[("key", &item.to_string()), ("what", "promise"), ("value", "5")]).await;
+        }
         let mut first = self.check_out(awaited).await;
-        self.pay(&first).await;
+        if self.nth == AT_THE_COUNTER {
+            self.pay_at_counter(&mut first).await;
+        } else {
+            self.pay(&first).await;
+        }
+        self.charge_card_back(&mut first).await;
+        let awaited = awaited.filter(|_| !first.kept.is_empty());
         let mut parts = Vec::new();
         if let Some(item) = awaited {
             parts.push(self.split(&mut first, item).await);
@@ -120,6 +137,10 @@ impl Story<'_> {
         parts
     }
 
+    const fn is_edition_limited(&self) -> bool {
+        self.nth % 6 == 3
+    }
+
     async fn check_out(&mut self, awaited: Option<u32>) -> Part {
         let service = &self.shop.service;
         let mut kept = BTreeMap::new();
@@ -127,11 +148,17 @@ impl Story<'_> {
             kept.insert(item, self.rng.random_range(1..=3));
         }
         let customer = with_cart(service, &Vec::from_iter(kept.clone())).await;
-        let (is_online, email) = (self.rng.random_bool(0.4), format!("ada{}@example.org", self.nth));
+        let (has_card, email) = (self.nth.is_multiple_of(2), format!("ada{}@example.org", self.nth));
+        let is_online = !has_card && self.nth != AT_THE_COUNTER && self.rng.random_bool(0.7);
         let value = self.rng.random_range(500..9000);
-        // One address may try only ten cards.
-        let has_card = !is_online && self.nth.is_multiple_of(2);
-        let card = if has_card { Some((GiftCard::issue(&service.shop, value).await, value)) } else { None };
+        let (card, card_purchase) = match self.nth % 4 {
+            0 => {
+                let (card, order, payment) = buy_online(self.shop).await;
+                (Some((card, 3000)), Some((order, payment)))
+            }
+            2 => (Some((GiftCard::issue(&service.shop, value).await, value)), None),
+            _ => (None, None),
+        };
         let code = card.as_ref().map_or("", |(card, _)| &card.code);
         let typed = [
             ("name", "Ada Lovelace"),
@@ -150,15 +177,43 @@ impl Story<'_> {
         let order = PlacedOrder::from_link(service, bought.header("location")).await;
         assert_eq!(hidden(&page.text, "amount"), Some(order.json["total_cents"].to_string()));
         assert_eq!(has_card, order.json["gift_card_cents"].is_u64());
-        Part { order, is_online, kept, credited_cents: 0, card }
+        let card_cents = order.json["gift_card_cents"].as_u64().unwrap_or(0);
+        Part { order, is_online, kept, credited_cents: 0, card, card_cents, card_purchase }
+    }
+
+    /// Staff take a card for the whole order, and ring one of its books up. The till's file must not sell that book again.
+    async fn pay_at_counter(&self, part: &mut Part) {
+        let service = &self.shop.service;
+        let (card, value) = (GiftCard::issue(&service.shop, 90_000).await, 89_300);
+        card.spend(&service.shop, "coffee", 700).await.has_status(200);
+        part.order.submit(service, "/gift-card", &[("form", "7"), ("code", &card.code)]).await;
+        (part.card, part.card_cents) = (Some((card, value)), cents(&part.order.json, "total_cents"));
+        let code = format!("A{}", part.kept.keys().next().expect("a line"));
+        let page = till::import(&service.desk, &till::sale_just_now("R1", &code)).await;
+        till::Question::about(&page, "R1").answer(&service.desk, "Yes, it was").await;
+    }
+
+    /// The buyer of the card disputes its payment. If the shop loses, staff cancel the order.
+    async fn charge_card_back(&self, part: &mut Part) {
+        let Some((purchase, payment)) = &part.card_purchase else { return };
+        let service = &self.shop.service;
+        dispute(self.shop, purchase, payment, "needs_response").await;
+        service.shows(&part.order.desk, "whose own payment was charged back").await;
+        if self.nth % 8 == 4 {
+            part.order.advance(service, "cancelled").await;
+            part.kept.clear();
+        } else {
+            dispute(self.shop, purchase, payment, "won").await;
+            service.shows(&part.order.desk, "gift card is paid for again").await;
+        }
     }
 
     async fn pay(&self, part: &Part) {
         if part.is_online {
             self.shop.pay(&part.order).await;
-        } else if let due_cents @ 1.. = cents(&part.order.json, "total_cents") - part.card_cents() {
+        } else if let due_cents @ 1.. = cents(&part.order.json, "total_cents") - part.card_cents {
             let payment =
-                json!({"before": u8::from(part.card_cents() > 0), "amount_cents": due_cents, "method": "transfer"});
+                json!({"before": u8::from(part.card_cents > 0), "amount_cents": due_cents, "method": "transfer"});
             let (path, key) = (format!("{}/payments", part.api()), part.api());
             until_status(200, async || self.till.send(Method::POST, &path, &key, &payment).await).await;
         }
@@ -170,6 +225,9 @@ impl Story<'_> {
         let copies = first.kept.remove(&item).expect("a line");
         service.submits(&format!("{}/split", first.order.desk), &[("copies", &copies.to_string())]).await;
         self.refund(first).await;
+        if self.is_edition_limited() {
+            service.submits(&format!("/desk/books/{item}/edit"), &[("on_sale", "")]).await;
+        }
         let delivery = json!([{"item": item, "quantity": copies}]);
         until_status(200, async || self.till.post_with_key("/deliveries", &format!("box-{item}"), &delivery).await)
             .await;
@@ -178,10 +236,18 @@ impl Story<'_> {
         let link = format!("/orders/{}", Uuid::new_v5(&id, b"split"));
         service.shop.customer().wait_for_text(&link, &["Ada Lovelace"]).await;
         let order = PlacedOrder::from_link(service, &link).await;
-        let second =
-            Part { order, is_online: first.is_online, kept: [(item, copies)].into(), credited_cents: 0, card: None };
+        let second = Part {
+            order,
+            is_online: first.is_online,
+            kept: [(item, copies)].into(),
+            credited_cents: 0,
+            card: None,
+            card_cents: 0,
+            card_purchase: None,
+        };
         assert_eq!(second.prices(item), first.prices(item));
         self.wait_for(&second, |json| json["is_waiting"] == false).await;
+        service.shop.customer().wait_for_copies(item, 0).await;
         self.pay(&second).await;
         second
     }
@@ -235,7 +301,7 @@ impl Story<'_> {
         let is_known =
             |json: &Value| json["fulfilment"] == "cancelled" || json["copies"] == part.kept.values().sum::<u32>();
         let has_card_refund =
-            |json: &Value| json["refund_due_cents"] == 0 || cents(json, "refunded_cents") >= part.card_cents();
+            |json: &Value| json["refund_due_cents"] == 0 || cents(json, "refunded_cents") >= part.card_cents;
         let json = self.wait_for(part, |json| is_known(json) && has_card_refund(json)).await;
         let due_cents = cents(&json, "refund_due_cents");
         if due_cents > 0 && !part.is_online {
@@ -253,7 +319,7 @@ impl Story<'_> {
             assert_eq!(self.shop.money(&part.order), Money { charged: paid, refunded });
         }
         if let Some((card, value)) = &part.card {
-            card.wait_for_balance(&self.shop.service.shop, value - part.card_cents().saturating_sub(refunded)).await;
+            card.wait_for_balance(&self.shop.service.shop, value - part.card_cents.saturating_sub(refunded)).await;
         }
         let held = (paid - refunded).cast_signed();
         let json = self.wait_for(part, |json| sum(&json["documents"], "gross_cents") == held).await;
@@ -273,11 +339,11 @@ impl Story<'_> {
     }
 }
 
-/// Adds up a column of a report, without the rows of Stripe's test mode. An amount is returned in cents.
+/// Adds up a column of a report, without the rows about buying a gift card. An amount is returned in cents.
 async fn total(service: &Service, file: &str, column: &str) -> i64 {
     let file = service.desk.download(&format!("/desk/reports/{file}")).await;
     let rows = csv::Reader::from_reader(&file[..]).into_deserialize::<BTreeMap<String, String>>();
-    let rows = rows.map(|row| row.expect("a row")).filter(|row| row.get("test").is_none_or(String::is_empty));
+    let rows = rows.map(|row| row.expect("a row")).filter(|row| row.get("buys_gift_card").is_none_or(String::is_empty));
     rows.map(|row| format!("{:0>1}", row[column].replace('.', "")).parse::<i64>().expect("a number")).sum()
 }
 
@@ -290,7 +356,7 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64, purchases: u32) {
     let parts: Vec<Part> = stream::iter(0..purchases).map(story).buffer_unordered(10).concat().await;
 
     let (mut copies, mut discount_cents) = (0, 0);
-    for part in parts.iter().filter(|part| !part.is_online) {
+    for part in &parts {
         for (item, kept) in &part.kept {
             let (price, regular) = part.prices(*item);
             copies += i64::from(*kept);
@@ -301,6 +367,11 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64, purchases: u32) {
     assert!(received > 0 && discount_cents > 0 && parts.iter().any(|part| part.is_online));
     assert!(total(service, "gift-cards.csv", "refunded").await > 0);
     let on_cards = total(service, "gift-cards.csv", "outstanding").await;
+    let lost_disputes = (0..purchases).filter(|nth| nth % 8 == 4).count();
+    assert_eq!(
+        total(service, "gift-cards.csv", "written_off").await,
+        3000 * i64::try_from(lost_disputes).expect("few")
+    );
     let sum = format!("Outstanding at the end €{}.{:02}", on_cards / 100, on_cards % 100);
     service.desk.opens("/desk/reports").await.has_text(&[&sum]);
     assert_eq!(total(service, "takings.csv", "gross").await, received);

@@ -127,3 +127,33 @@ async fn an_export_brings_its_sales_only_on_request() {
     }
     service.shop.customer().opens("/books/2").await.has_text(&["Offer ends"]);
 }
+
+#[tokio::test]
+async fn a_running_sale_obeys_fixed_prices() {
+    let service = start(&[("fixed_prices", "10 %")]).await;
+    let costs = async |item: u32, cents: u64| {
+        tests::wait_until(tests::service::TASK_TIMEOUT, &format!("book {item} costs {cents}"), async || {
+            let book = service.shop.customer().get(&format!("/api/v1/books/{item}")).await;
+            if book.integer("/price_cents") == cents { Ok(()) } else { Err(book.to_string()) }
+        })
+        .await;
+        assert_eq!(PlacedOrder::place(&service, &[(item, 1)], None).await.json["total_cents"], cents);
+    };
+    put_on_sale(&service, &[("books", "1"), ("percent", "50")]).await;
+    costs(1, 2160).await;
+    service.submits("/desk/books/1", &[("key", "price"), ("what", "price"), ("value", "30")]).await;
+    costs(1, 2700).await;
+    service.shows("/desk/books/1", "Below the fixed price, so customers pay €27.00").await;
+
+    put_on_sale(&service, &[("books", "2"), ("price", "5"), ("unfix", "yes")]).await;
+    costs(2, 500).await;
+    service.submits("/desk/books/2/edit", &[("unfixed_price", "")]).await;
+    costs(2, 1800).await;
+
+    // Germany allows no discount.
+    service.submits("/desk/settings", &[("fixed_prices", "")]).await;
+    costs(2, 1999).await;
+    service.posts("/desk/settings", &[("fixed_prices", "ten")]).await.has_status(422);
+    service.submits("/desk/settings", &[("fixed_prices", "100")]).await;
+    costs(2, 500).await;
+}

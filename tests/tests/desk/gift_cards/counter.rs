@@ -103,7 +103,7 @@ async fn a_second_import_refills_no_card() {
 }
 
 #[tokio::test]
-async fn a_visitor_can_try_only_ten_cards_at_once() {
+async fn a_visitor_can_try_only_ten_wrong_cards_at_once() {
     let builder = crate::small_shop().env_cfg("url=http://shop.example\n");
     let service = Service::start_with_settings(builder, tests::service::STOCK, &[("url", "")]).await;
     let real = GiftCard::issue(&service.shop, 100).await;
@@ -114,7 +114,44 @@ async fn a_visitor_can_try_only_ten_cards_at_once() {
         visitor.send(request.form(&[("token", &*token), ("gift_card", code)])).await.status
     };
     for nth in 0..10 {
+        let valid = GiftCard::issue(&service.shop, 100).await;
+        assert_eq!([guess("203.0.113.7", &valid.code).await, guess("203.0.113.7", &valid.code).await], [200, 200]);
         assert_eq!(guess("203.0.113.7", &format!("AAAA-BBBB-CCCC-000{nth}")).await, 422);
     }
     assert_eq!([guess("203.0.113.7", &real.code).await, guess("203.0.113.8", &real.code).await], [429, 200]);
+}
+
+#[tokio::test]
+async fn a_program_with_a_token_may_try_the_codes_of_many_customers() {
+    let service = Service::start_with(crate::small_shop()).await;
+    for nth in 0..12 {
+        let mut body = order_body(&[(1, 1)], &[]);
+        body["gift_cards"] = json!([format!("AAAA-BBBB-CCCC-00{nth:02}")]);
+        let request = service.shop.operator().request(Method::POST, "frontend", "/api/v1/orders");
+        let request = request.header("Idempotency-Key", nth).header("X-Forwarded-For", "203.0.113.7");
+        Answer::to(request.json(&body)).await.is_problem(409, "gift-card-refused");
+    }
+}
+
+#[tokio::test]
+async fn a_plastic_card_is_issued_once_and_leaves_no_figures_if_it_was_a_mistake() {
+    let paying = start().await;
+    let (service, shop) = (&paying.service, &paying.service.shop);
+    let issue = async |key: u8, code: &str| {
+        let key = format!("00000000-0000-4000-8000-00000000000{key}");
+        let form = [("what", "issue"), ("key", &key), ("amount", "25"), ("origin", "sold"), ("own_code", code)];
+        service.posts("/desk/gift-cards", &form).await
+    };
+    issue(1, tests::special_orders::LEDGER).await.has_status(422).has_text(&["can’t be a book’s barcode"]);
+    for _ in 0..2 {
+        issue(1, "6035 7100 4821 9934").await.has_status(303);
+    }
+    issue(2, "6035710048219934").await.has_status(409).has_text(&["already a card with this code"]);
+    let card = GiftCard::from_code(shop, "6035710048219934").await;
+    card.wait_for_balance(shop, 2500).await;
+
+    service.submits(&card.desk(), &[("what", "revoke")]).await;
+    assert_eq!(reported_amounts(service).await, ["0.00 0.00 0.00 0.00 0.00 0.00 0.00"]);
+    assert_eq!(service.report("gift-cards.csv", 13).await, ["Ann,,yes,"]);
+    service.desk.opens("/desk/changes").await.has_text(&["Cancelled the gift card ending in 9934"]);
 }

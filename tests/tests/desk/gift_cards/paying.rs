@@ -4,10 +4,13 @@ use super::{code_in, hand_over, reported_amounts, return_form, start};
 use crate::discounts::{cancel_copies, with_cart};
 use crate::trade::checkout::submit;
 use serde_json::json;
+use tests::counter::wait_for_stock;
 use tests::discounts::save_code;
 use tests::gift_cards::{GiftCard, order, order_body, send_order};
 use tests::online::Money;
 use tests::service::ada;
+use tests::special_orders::LEDGER;
+use tests::till::{Question, import, sale_just_now};
 use tests::trade::{EMAIL, PlacedOrder};
 
 const ANN: [(&str, &str); 4] =
@@ -78,7 +81,7 @@ async fn two_cards_pay_at_the_checkout_and_keep_their_remainder() {
     let customer = with_cart(service, &[(1, 2)]).await;
     let page = customer.wait_for_text("/checkout", &["Gift card code"]).await;
     let page = submit(&customer, &page, &[&ANN, &[("gift_card", "AAAA-BBBB-CCCC-DDDD"), ("update", "1")]]).await;
-    page.has_text(&["We don’t know this gift card"]);
+    page.has_text(&["We can’t find this code"]);
     // A code that was typed but not applied orders nothing.
     let page = submit(&customer, &page, &[&ANN, &[("gift_card", &small.code.to_lowercase().replace('-', " "))]]).await;
     page.has_status(409).has_text(&["Total to pay €38.00"]);
@@ -130,7 +133,7 @@ async fn a_refund_to_a_blocked_card_is_pointed_out() {
     let order = PlacedOrder::from_answer(&order(shop, 201, &order_body(&[(1, 1)], &[&card])).await);
     service.submits(&card.desk(), &[("what", "block")]).await;
     order.advance(service, "cancelled").await;
-    service.desk.wait_for_text(&order.desk, &["issue the customer a new card"]).await;
+    service.desk.wait_for_text(&order.desk, &["open that card and press “Replace card”"]).await;
     service.mail(EMAIL, "That card is blocked").await;
 }
 
@@ -156,4 +159,41 @@ async fn a_return_becomes_store_credit_once() {
     order.submit(service, "/bookings", &undo).await;
     card.wait_for_balance(shop, 0).await;
     service.desk.wait_for_text(&order.desk, &["Gift card cancelled"]).await;
+}
+
+#[tokio::test]
+async fn an_online_order_that_a_card_pays_in_the_shop_is_one_sale() {
+    let paying = start().await;
+    let (service, shop) = (&paying.service, &paying.service.shop);
+    let card = GiftCard::issue(shop, 5000).await;
+    let order = paying.order(&[(1, 1)]).await;
+    order.submit(service, "/record", &[("what", "pay-in-shop")]).await;
+    order.submit(service, "/gift-card", &[("form", "7"), ("code", &card.code)]).await;
+    assert_eq!(service.report("titles.csv", 0).await.len(), 1);
+
+    // Staff ring the book up, and mark the order as collected later.
+    let page = import(&service.desk, &sale_just_now("R1", LEDGER)).await;
+    Question::about(&page, "R1").answer(&service.desk, "Yes, it was").await;
+    wait_for_stock(shop, &[49, 50, 5, 50, 50]).await;
+}
+
+#[tokio::test]
+async fn one_field_takes_codes_and_cards_in_the_basket_and_at_the_checkout() {
+    let paying = start().await;
+    let (service, shop) = (&paying.service, &paying.service.shop);
+    save_code(service, "MUGS-FOR-EVERYONE", "amount", "2", &[]).await;
+    let (first, second) = (GiftCard::issue(shop, 500).await, GiftCard::issue(shop, 300).await);
+    let customer = with_cart(service, &[(4, 1)]).await;
+    customer.wait_for_text("/cart", &["Discount code or gift card"]).await;
+    customer.posts("/cart/code", &[("code", &first.code)]).await.has_text(&["€5.00 available"]);
+
+    let mut page = customer.opens("/checkout").await;
+    for entry in ["mugs-for-everyone", "TYPO", &second.code] {
+        page = submit(&customer, &page, &[&ANN, &[("entry", entry), ("update", "1")]]).await;
+        assert_eq!(page.text.contains("We can’t find this code"), entry == "TYPO");
+    }
+    let bought = submit(&customer, &page, &[&ANN]).await;
+    let order = PlacedOrder::from_link(service, bought.has_status(303).header("location")).await;
+    assert_eq!([&order.json["total_cents"], &order.json["due_cents"]], [1290, 490]);
+    tests::assert_lacks(&customer.opens("/cart").await.text, &["nothing left on this gift card"]);
 }

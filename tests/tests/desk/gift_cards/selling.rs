@@ -4,6 +4,7 @@ use super::{code_in, reported_amounts, return_form, start};
 use crate::page_text::assert_page;
 use tests::desk::sends_form;
 use tests::gift_cards::GiftCard;
+use tests::online::PayingShop;
 use tests::service::Service;
 use tests::trade::{EMAIL, PlacedOrder};
 use tests::{Customer, assert_lacks};
@@ -23,6 +24,15 @@ async fn buy(service: &Service, buyer: &Customer, payment: &str) -> PlacedOrder 
     let again = sends_form(buyer, &page, "/gift-cards", &form("30")).await;
     assert_eq!(again.header("location"), bought.has_status(303).header("location"));
     PlacedOrder::from_link(service, bought.header("location")).await
+}
+
+/// Buys a card for €30 through a provider that pretends to move real money. Returns the card, its order and the id of its payment.
+pub(crate) async fn buy_online(paying: &PayingShop) -> (GiftCard, PlacedOrder, String) {
+    let (service, buyer) = (&paying.service, paying.service.shop.customer());
+    let order = buy(service, &buyer, "online").await;
+    let payment = paying.pay(&order).await;
+    let print = buyer.wait_for_text(&format!("{}/gift-cards/0", order.link), &["€30.00"]).await;
+    (GiftCard::from_code(&service.shop, &code_in(&print.text)).await, order, payment)
 }
 
 #[tokio::test]
@@ -60,7 +70,7 @@ async fn a_bought_card_comes_after_its_payment_and_is_no_turnover() {
     order.submit(service, "/record", &return_form(&u32::MAX.to_string())).await;
     GiftCard::from_code(shop, &code).await.wait_for_balance(shop, 0).await;
     assert_lacks(&buyer.opens(&print).await.text, &[&code]);
-    assert_eq!(reported_amounts(service).await, ["0.00 30.00 0.00 0.00 0.00 30.00 0.00"]);
+    assert_eq!(reported_amounts(service).await, ["0.00 0.00 0.00 0.00 0.00 0.00 0.00"]);
 }
 
 #[tokio::test]

@@ -25,10 +25,21 @@ async fn open_checkout(service: &Service) -> (Customer, Answer) {
 pub(crate) async fn submit(customer: &Customer, page: &Answer, fields: &[&[(&str, &str)]]) -> Answer {
     let names = ["token", "key", "lines", "total", "amount", "prices"];
     let hidden = names.map(|name| (name, hidden(&page.text, name).unwrap_or_else(|| panic!("no {name}: {page}"))));
-    let shown =
-        ["awaited", "dates", "later", "checked_code", "is_code_applied", "gift_cards", "refused_card", "card_cents"];
+    let shown = [
+        "awaited",
+        "dates",
+        "later",
+        "checked_code",
+        "is_code_applied",
+        "gift_cards",
+        "refused_card",
+        "card_cents",
+        "default_rate",
+    ];
     let shown = shown.into_iter().filter_map(|name| Some((name, tests::hidden(&page.text, name)?)));
-    let hidden: Vec<_> = hidden.into_iter().chain(shown).collect();
+    let is_typed = fields.concat().iter().any(|(name, _)| *name == "code");
+    let code = tests::hidden(&page.text, "code").filter(|_| !is_typed).map(|code| ("code", code));
+    let hidden: Vec<_> = hidden.into_iter().chain(shown).chain(code).collect();
     let form: Vec<(&str, &str)> =
         hidden.iter().map(|(name, value)| (*name, value.as_str())).chain(fields.concat()).collect();
     customer.send(customer.request(Method::POST, "/checkout").form(&form)).await

@@ -13,23 +13,29 @@ use tests::trade::PlacedOrder;
 use tests::{ApiClient, hidden, plain_text, wait_until};
 use uuid::Uuid;
 
-/// The id of a book, from 1 to 3.
+/// The id of a book, from 1 to 4.
 pub(super) type Book = u32;
 
 /// The book whose first day of sale is far ahead.
 pub(super) const PREORDER: Book = 3;
-const ISBNS: [&str; 3] = [LEDGER, COMMA, BADGER];
+/// A limited edition, with the same first day.
+pub(super) const SIGNED: Book = 4;
+const ISBNS: [&str; 4] = [LEDGER, COMMA, BADGER, "9780141439518"];
 
-/// The shop has two copies of book 1, and none of the others.
+/// The shop has two copies of book 1, and has been promised five of the limited edition.
 pub(super) async fn start() -> Service {
     let stock = format!(
         "id,isbn,title,topic,price,units,supply,on_sale\n\
          1,{LEDGER},The Lighthouse Ledger,novels,24.00,2,Example Wholesale,\n\
          2,{COMMA},The Quiet Comma,novels,11.00,0,Example Wholesale,\n\
-         3,{BADGER},Badger Learns to Read,novels,14.00,0,Example Wholesale,{}\n",
-        in_days(90)
+         3,{BADGER},Badger Learns to Read,novels,14.00,0,Example Wholesale,{day}\n\
+         4,{},Signed,novels,30.00,5,Example Wholesale,{day}\n",
+        ISBNS[3],
+        day = in_days(90)
     );
-    Service::start_with_settings(small_shop(), &stock, &[SUPPLIERS]).await
+    let service = Service::start_with_settings(small_shop(), &stock, &[SUPPLIERS]).await;
+    service.submits("/desk/books/4/edit", &[("stock_only", "yes")]).await;
+    service
 }
 
 /// A step about an order names its position among the open ones. A step that can't happen now is left out.
@@ -43,6 +49,8 @@ pub(super) enum ShopStep {
     Correction(Book, u32),
     /// Staff count the book after this number of copies has turned up, or has vanished if it is negative.
     Count(Book, i32),
+    /// Staff say that the limited edition has not come after all, and that so many copies will.
+    Promise(u32),
     CounterSale(Book),
     UndoCounterSale,
     StaffCancel(usize),
@@ -75,14 +83,16 @@ impl Order {
     }
 
     fn is_complete(&self) -> bool {
-        self.wanted.iter().all(|(book, copies)| *book != PREORDER && self.has(*book) == *copies)
+        self.wanted.iter().all(|(book, copies)| *book < PREORDER && self.has(*book) == *copies)
     }
 }
 
 pub(super) struct Model<'a> {
     service: &'a Service,
     till: ApiClient<'a>,
+    /// Of the limited edition, these may be the copies that are promised.
     in_building: BTreeMap<Book, u32>,
+    is_edition_promised: bool,
     on_order: BTreeMap<Book, u32>,
     open: Vec<Order>,
     /// The number and the book of the last sale at the counter.
@@ -96,7 +106,8 @@ impl<'a> Model<'a> {
         Self {
             service,
             till: ApiClient::new(service, "Till", "seller").await,
-            in_building: [(1, 2), (2, 0), (3, 0)].into(),
+            in_building: [(1, 2), (2, 0), (3, 0), (SIGNED, 5)].into(),
+            is_edition_promised: true,
             on_order: BTreeMap::new(),
             open: Vec::new(),
             last_sale: None,
@@ -127,6 +138,10 @@ impl<'a> Model<'a> {
         true
     }
 
+    fn copies_on_shelf(&self, book: Book) -> u32 {
+        if book == SIGNED && self.is_edition_promised { 0 } else { self.in_building[&book] }
+    }
+
     fn spare_copies(&self, book: Book) -> u32 {
         self.in_building[&book].saturating_sub(self.open.iter().map(|order| order.wants(book)).sum())
     }
@@ -145,10 +160,15 @@ impl<'a> Model<'a> {
         let waiting = self.till.get("/orders?list=waiting").await.json();
         let waiting: Vec<_> = waiting["orders"].as_array().expect("orders").iter().map(|one| &one["number"]).collect();
         for (order, promised) in self.open.iter().zip(&promised) {
-            let is_complete = order.wanted == *promised && order.wants(PREORDER) == 0;
+            let is_complete = order.wanted == *promised && order.wants(PREORDER) + order.wants(SIGNED) == 0;
             if is_complete == waiting.contains(&&order.placed.json["number"]) {
                 return Err(format!("{} has {promised:?}, but these wait: {waiting:?}", order.placed.short_number()));
             }
+        }
+        let valuation = self.service.report("stock.csv", 4).await;
+        let valued = valuation.iter().find_map(|row| row.strip_prefix("Signed,,new,")?.split(',').next()?.parse().ok());
+        if valued.unwrap_or(0) != self.copies_on_shelf(SIGNED) {
+            return Err(format!("the valuation has {valued:?} signed copies"));
         }
         // Each line on order has one copy.
         let lines: u32 = self.on_order.values().sum();
@@ -183,7 +203,16 @@ impl<'a> Model<'a> {
             service.submits(&format!("/desk/books/{book}"), &fields).await;
         };
         match step {
-            ShopStep::Order(lines) => self.order(lines.into_iter().collect(), &key).await,
+            ShopStep::Order(lines) => {
+                let wanted = BTreeMap::from_iter(lines);
+                (wanted.get(&SIGNED).copied().unwrap_or(0) <= self.spare_copies(SIGNED)).then_some(())?;
+                self.order(wanted, &key).await;
+            }
+            ShopStep::Promise(copies) => {
+                change(SIGNED, "promise", copies).await;
+                self.in_building.insert(SIGNED, copies);
+                self.is_edition_promised = true;
+            }
             ShopStep::OrderFromSupplier(book) => self.order_from_supplier(book).await,
             ShopStep::ScannedBox(book, copies) => {
                 receives(service, &vec![ISBNS[book as usize - 1]; copies as usize]).await;
@@ -199,13 +228,15 @@ impl<'a> Model<'a> {
                 self.arrive(book, copies);
             }
             ShopStep::Count(book, difference) => {
-                let counted = self.in_building[&book].checked_add_signed(difference)?;
+                let counted = self.copies_on_shelf(book).checked_add_signed(difference)?;
                 change(book, "count", counted).await;
-                self.arrive(book, difference.try_into().unwrap_or(0));
-                self.in_building.insert(book, counted);
+                if difference != 0 {
+                    self.arrive(book, difference.try_into().unwrap_or(0));
+                    self.in_building.insert(book, counted);
+                }
             }
             ShopStep::CounterSale(book) => {
-                (book != PREORDER && self.spare_copies(book) > 0).then_some(())?;
+                (book < PREORDER && self.spare_copies(book) > 0).then_some(())?;
                 let lines = json!([{"item": book}]);
                 let sale =
                     until_status(200, async || self.till.post_with_key("/counter-sales", &key, &lines).await).await;
@@ -225,7 +256,9 @@ impl<'a> Model<'a> {
             ShopStep::CustomerCancelsCopy(order, book) => self.cancel_copy(order, book, None).await?,
             ShopStep::StaffCancelCopy(order, book) => self.cancel_copy(order, book, Some("customer-wish")).await?,
             ShopStep::DamagedCopy(order, book) => {
-                self.open.get(order).filter(|order| order.has(book) == order.wants(book))?;
+                self.open
+                    .get(order)
+                    .filter(|order| order.has(book) == order.wants(book) && self.copies_on_shelf(book) > 0)?;
                 self.cancel_copy(order, book, Some("damaged")).await?;
                 *self.in_building.get_mut(&book)? -= 1;
             }
@@ -244,7 +277,8 @@ impl<'a> Model<'a> {
     }
 
     fn arrive(&mut self, book: Book, copies: u32) {
-        *self.in_building.entry(book).or_default() += copies;
+        self.in_building.insert(book, self.copies_on_shelf(book) + copies);
+        self.is_edition_promised &= book != SIGNED;
         self.on_order.entry(book).and_modify(|on_order| *on_order = on_order.saturating_sub(copies));
     }
 
@@ -292,9 +326,9 @@ impl<'a> Model<'a> {
         let copies = hidden(&self.service.desk.opens(&format!("{}/split", first.placed.desk)).await.text, "copies")?;
         first.placed.submit(self.service, "/split", &[("copies", &copies)]).await;
 
-        let ready = |book: Book| if book == PREORDER { 0 } else { first.has(book) };
+        let ready = |book: Book| if book >= PREORDER { 0 } else { first.has(book) };
         let part = |copies_of: &dyn Fn(Book) -> u32| -> BTreeMap<Book, u32> {
-            (1..=PREORDER).map(|book| (book, copies_of(book))).filter(|(_, copies)| *copies > 0).collect()
+            (1..=SIGNED).map(|book| (book, copies_of(book))).filter(|(_, copies)| *copies > 0).collect()
         };
         let (kept, wanted) = (part(&ready), part(&|book| first.wants(book) - ready(book)));
         let promised = part(&|book| first.has(book) - ready(book));

@@ -1,7 +1,7 @@
 //! Who gets which copy. After each step, [`Model`] checks that no complete order waits, that no copy is on sale while an order lacks
 //! it, that no customer is told of a copy that is not there, and that the oldest order comes first.
 
-use super::model::{Model, PREORDER, ShopStep, start};
+use super::model::{Model, PREORDER, SIGNED, ShopStep, start};
 use crate::{replicated_shop, small_shop};
 use rand::rngs::SmallRng;
 use rand::{RngExt, SeedableRng};
@@ -16,7 +16,7 @@ use tests::{assert_has, assert_lacks_wording};
 
 const SEED: u64 = 77;
 /// The kinds of [`ShopStep`].
-const KINDS: usize = 15;
+const KINDS: usize = 16;
 const MAX_OPEN_ORDERS: usize = 6;
 
 async fn play(steps: impl IntoIterator<Item = ShopStep>) {
@@ -28,11 +28,11 @@ async fn play(steps: impl IntoIterator<Item = ShopStep>) {
 }
 
 fn random_step(rng: &mut SmallRng, open_orders: usize) -> ShopStep {
-    let (book, copies) = (rng.random_range(1..=PREORDER), rng.random_range(1..=2));
+    let (book, copies) = (rng.random_range(1..=SIGNED), rng.random_range(1..=2));
     let order = rng.random_range(0..open_orders.max(1));
-    match rng.random_range(0..26) {
+    match rng.random_range(0..28) {
         0..7 if open_orders < MAX_OPEN_ORDERS => {
-            ShopStep::Order(vec![(book, copies), (rng.random_range(1..=PREORDER), rng.random_range(1..=2))])
+            ShopStep::Order(vec![(book, copies), (rng.random_range(1..=SIGNED), rng.random_range(1..=2))])
         }
         0..9 => ShopStep::HandOver(order),
         9 => ShopStep::OrderFromSupplier(book),
@@ -48,6 +48,7 @@ fn random_step(rng: &mut SmallRng, open_orders: usize) -> ShopStep {
         21 => ShopStep::StaffCancelCopy(order, book),
         22 => ShopStep::DamagedCopy(order, book),
         23 | 24 => ShopStep::Split(order),
+        25 | 26 => ShopStep::Promise(2 * copies),
         _ => ShopStep::Return,
     }
 }
@@ -88,6 +89,22 @@ async fn an_order_that_loses_its_preorder_can_be_packed() {
         [ShopStep::ApiDelivery(1, 1), ShopStep::Order(vec![(1, 1), (PREORDER, 1)]), ending, ShopStep::HandOver(order)]
     };
     play(endings.into_iter().zip([0, 1, 1]).flat_map(story)).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn every_kind_of_arrival_replaces_promised_copies() {
+    let orders =
+        [ShopStep::Order(vec![(SIGNED, 2)]), ShopStep::Order(vec![(1, 1), (SIGNED, 2)]), ShopStep::Count(SIGNED, 0)];
+    let arrivals = [
+        ShopStep::ScannedBox(SIGNED, 5),
+        ShopStep::ScannedBox(SIGNED, 3),
+        ShopStep::ApiDelivery(SIGNED, 7),
+        ShopStep::Correction(SIGNED, 1),
+        ShopStep::Count(SIGNED, 4),
+    ];
+    let story = |arrival| [arrival, ShopStep::ScannedBox(SIGNED, 1), ShopStep::Promise(5)];
+    play(orders.into_iter().chain([ShopStep::Split(1)]).chain(arrivals.into_iter().flat_map(story))).await;
 }
 
 #[tokio::test]

@@ -63,6 +63,7 @@ impl Attempt {
                 (return_request(order, key, total), total - order.draw_totals(key).returned)
             }
             BalanceStep::Advance(_) => return Some(Self { order: index, memory, stage: Stage::Cancellation }),
+            BalanceStep::ReportCancellation { .. } => unreachable!("no order is split"),
             BalanceStep::Issue(_) | BalanceStep::Simulate | BalanceStep::Block(_) | BalanceStep::Unblock(_) => {
                 unreachable!("no order buys a card")
             }

@@ -33,7 +33,14 @@ fn ending() -> CodeEnding {
 
 /// The entry that issues the card.
 pub(super) fn opening() -> Op {
-    let card = Card { cents: CARD_CENTS, ending: ending(), origin: CardOrigin::Sold, order: None, expires_ms: None };
+    let card = Card {
+        form: None,
+        cents: CARD_CENTS,
+        ending: ending(),
+        origin: CardOrigin::Sold,
+        order: None,
+        expires_ms: None,
+    };
     balance_op(BalanceChange::Open(card))
 }
 

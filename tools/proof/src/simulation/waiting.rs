@@ -43,7 +43,7 @@ impl OrderNode {
             for stored in self.waiting_orders() {
                 let item = AWAITED_BOOK;
                 let action = if waiting::is_releasable(&stored.order) {
-                    WaitingAction::Release { day: Date::MAX, pay_by_ms: None }
+                    WaitingAction::Release { day: Date::MAX, pay_by_ms: None, smallest_cents: 0 }
                 } else if world.executor.now() < FAULT_TIME && world.chance(100) {
                     WaitingAction::Receive { item, copies: 1, delivery: stored.order.id.0 }
                 } else {

@@ -14,6 +14,7 @@ use order_rules::corrections::{self};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::json;
+use shop::orders::corrections::names_taxed_address;
 use shop::orders::corrections::{Correction, InvoiceChanges, PlanError};
 use text::typed_amounts::parse_amount;
 use web::copies_form::{keep_value, parse_remainders};
@@ -67,15 +68,17 @@ impl CorrectionForm<'_> {
             }
             CorrectionKind::Reissue => {
                 let invoice = corrections::open_invoice(order)?;
-                let recipient = match desk.shop.order_reader.customer(order).await.filter(|_| is_customer_newer(order))
-                {
-                    Some(customer) => desk.shop.orders.documents.recipient_for(order, &customer),
-                    None => desk.shop.orders.documents.recipient(invoice.letterhead.address).await?,
-                };
+                let old = desk.shop.orders.documents.recipient(invoice.letterhead.address).await?;
+                let customer = desk.shop.order_reader.customer(order).await.filter(|_| is_customer_newer(order));
+                let has_billing_address = customer.as_ref().is_some_and(|customer| customer.billing_address.is_some());
+                let went_there = if names_taxed_address(order, &old) && !has_billing_address { "yes" } else { "no" };
+                let recipient =
+                    customer.map_or(old, |customer| desk.shop.orders.documents.recipient_for(order, &customer));
                 let mut taxes = order.taxes();
                 let values = [
                     ("basis", &*invoice.number()),
                     ("recipient", recipient.address()),
+                    ("went_there", went_there),
                     ("vat_number", recipient.vat_number().unwrap_or_default()),
                     ("exemption", taxes.exemption.take().map_or("", Exemption::as_str)),
                 ]
@@ -118,6 +121,15 @@ impl CorrectionForm<'_> {
                         Control::from_choices(exemptions, self.value("exemption")),
                     ),
                 ];
+                if desk.settings().is_american() && order.is_delivery() {
+                    let answers =
+                        vec![Choice::new("yes", words.went_there()), Choice::new("no", words.went_elsewhere())];
+                    let control = Control::from_choices(answers, self.value("went_there"));
+                    fields.insert(
+                        2,
+                        Field { hint: words.place_hint().into(), ..self.field("went_there", words.place(), control) },
+                    );
+                }
                 fields.extend(items.map(|item| Field {
                     hint: texts.sold_title(order, item),
                     class: "half",
@@ -201,6 +213,9 @@ impl CorrectionForm<'_> {
                 replaces: self.value("basis").into(),
                 recipient: Some(self.value("recipient").into()),
                 vat_number: Some(self.value("vat_number").into()),
+                is_delivery_address: Some(self.value("went_there"))
+                    .filter(|answer| !answer.is_empty())
+                    .map(|answer| answer == "yes"),
                 exemption: Some((!self.value("exemption").is_empty()).then(|| self.chosen("exemption")).transpose()?),
                 rates: self.rates()?,
             }),

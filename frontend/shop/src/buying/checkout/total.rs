@@ -2,6 +2,7 @@
 
 use super::Checkout;
 use crate::books::browse::BrowseError;
+use crate::common::currency::smallest_payment;
 use crate::orders::payment_provider::{Payments, unmet_minimum};
 use domain::billing::Amounts;
 use domain::sale::{Basket, Line};
@@ -94,7 +95,7 @@ impl Checkout {
     /// Returns these cards as a way to pay. What they leave is never too little for an online payment.
     pub fn card_payment(&self, cards: Vec<CardOffer>) -> ChosenCards {
         let takes_online = self.settings.current().stripe_key().is_some();
-        ChosenCards { cards, smallest_rest: unmet_minimum(1, &self.currency).filter(|_| takes_online).unwrap_or(0) }
+        ChosenCards { cards, smallest_rest: if takes_online { smallest_payment(&self.currency) } else { 0 } }
     }
 
     /// Fails with 409 if the order is to be paid online, and the provider would refuse the account or so small an amount.

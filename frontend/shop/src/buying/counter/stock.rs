@@ -110,7 +110,13 @@ impl Counter {
         self.for_each_title(lines, undo).await
     }
 
-    async fn promise_again(&self, key: &IdempotencyKey, item: ItemId, (promised, delivered): (u64, u32), by: &OperatorName) -> Result<(), Problem> {
+    async fn promise_again(
+        &self,
+        key: &IdempotencyKey,
+        item: ItemId,
+        (promised, delivered): (u64, u32),
+        by: &OperatorName,
+    ) -> Result<(), Problem> {
         match self.inventory.promise(item, promised, Some(delivered.into()), undo_key(key, item), by).await? {
             CountOutcome::Booked(_) | CountOutcome::Repeated => Ok(()),
             CountOutcome::Outdated => {

@@ -44,6 +44,33 @@ impl Documents {
     }
 }
 
+/// Returns the ZIP code under which an American shop reports an order. `destination` is `None` for a collection.
+pub(in crate::orders) fn taxed_zip_code(
+    settings: &ShopSettings,
+    order: &Order,
+    destination: Option<&Destination>,
+) -> Option<String> {
+    let place = settings.pricing.taxed_place(destination, settings.zone().day(order.created_ms));
+    Some(place.filter(|_| settings.is_american())?.zip_code()?.to_owned())
+}
+
+/// Returns the taxes of an invoice whose books have gone to another address.
+pub(in crate::orders) fn at_new_place(
+    settings: &ShopSettings,
+    order: &Order,
+    old: &Taxes,
+    place: &Destination,
+    currency: &str,
+) -> Taxes {
+    let at_ms = order.supply_ms().filter(|_| !old.is_added).unwrap_or(order.created_ms);
+    Taxes {
+        is_added: old.is_added,
+        classes: old.classes.clone(),
+        exemption: old.exemption,
+        ..settings.pricing.taxes(Some(place), settings.zone().day(at_ms), currency)
+    }
+}
+
 /// Returns how an order is taxed on its day of supply; `None` if that changes nothing.
 ///
 /// The total that the customer agreed to stays. So added tax is changed only by a new address, and the order's prices include

@@ -5,6 +5,7 @@ use domain::balance::BalanceRefusal;
 use domain::gift_card::CardKey;
 use domain::order::Order;
 use order_rules::advance_payment;
+use order_rules::balances::unpaid_cards;
 use order_rules::balances::{card_refund_cents, checkout_refusal, has_refund_to_blocked_card, is_ready, is_revoked};
 use std::collections::BTreeSet;
 use text::Texts;
@@ -25,6 +26,7 @@ pub fn notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
         });
     }
     notes.extend(has_refund_to_blocked_card(order).then(|| words.refunded_to_blocked().into()));
+    notes.extend(unpaid_cards(order).next().map(|_| words.card_unpaid().into()));
     let cents = card_refund_cents(order);
     notes.extend((cents > 0).then(|| words.going_back(money(cents))));
     notes

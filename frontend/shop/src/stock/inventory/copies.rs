@@ -88,7 +88,14 @@ impl Inventory {
     }
 
     /// Records that the shop has no copy of a book yet, and how many it has been promised. `expected` is as for a count.
-    pub async fn promise(&self, item: ItemId, copies: u64, expected: Option<u64>, key: IdempotencyKey, by: &OperatorName) -> Result<CountOutcome, Problem> {
+    pub async fn promise(
+        &self,
+        item: ItemId,
+        copies: u64,
+        expected: Option<u64>,
+        key: IdempotencyKey,
+        by: &OperatorName,
+    ) -> Result<CountOutcome, Problem> {
         let count = BookCount { counted: copies, expected, is_promise: true };
         self.set_shelf(item, count, key, false, Cause { by: by.clone(), way: ChangeKind::Edit }).await
     }

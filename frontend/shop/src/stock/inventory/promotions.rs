@@ -1,15 +1,47 @@
 //! Puts books on sale, and ends promotions. `pricing::PromotionTerms` decides the prices.
 
 use super::Inventory;
+use crate::common::currency::Currency;
 use domain::{ItemState, OperatorName, Problem};
 use pricing::{PromotionDecision, PromotionTerms};
 use serve::clock;
+use settings::SettingsStore;
 use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
 use std::time::Instant;
 use tier_clients::cache::BookUpdate;
 use wire::promotion::{PriorPriceRequest, PromotionChange, PromotionRequest};
 
+/// Time between two looks at the settings. A look sends no request.
+const LIMIT_POLL: Duration = Duration::from_millis(500);
+
+/// The looks after which a limit is applied again. A sale may have been saved meanwhile by a frontend with the former settings, or
+/// by a release that wrote no limits.
+const POLLS_UNTIL_REPETITION: u32 = 30;
+
 impl Inventory {
+    /// Keeps the open promotions within the shop's limit on discounts, as long as the frontend runs.
+    pub(crate) async fn keep_sales_lawful(self, settings: Arc<SettingsStore>, currency: Arc<Currency>) {
+        let mut applied = None;
+        let mut polls = 0_u32;
+        loop {
+            if let Ok(settings) = settings.loaded().await {
+                let limit = settings.sale_limit(&currency);
+                let is_new = *applied.get_or_insert(limit) != limit;
+                if !is_new && polls != POLLS_UNTIL_REPETITION {
+                    polls = polls.saturating_add(1);
+                } else if let Err(error) = self.catalogs.limit_sales(limit).await {
+                    tracing::debug!(%error, "can't apply the limit on discounts to running sales; will retry");
+                } else {
+                    applied = Some(limit);
+                    polls = if is_new { 0 } else { polls + 1 };
+                }
+            }
+            tokio::time::sleep(LIMIT_POLL).await;
+        }
+    }
+
     /// Returns what a promotion would do to each book, and changes nothing.
     pub async fn plan_promotion(
         &self,

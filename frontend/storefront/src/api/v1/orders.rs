@@ -122,7 +122,7 @@ pub(super) async fn add_cards(
     let recipient = recipient.ok_or_else(|| needs_customer().at("gift_cards"))?;
     let mut cards = Vec::new();
     for code in codes {
-        let card = shop.gift_cards.find(code, visitor::address(request)).await?.offer(&recipient.awaited)?;
+        let card = shop.gift_cards.find(code, visitor::guesser(request).await).await?.offer(&recipient.awaited)?;
         if cards.iter().all(|other: &CardOffer| other.balance != card.balance) {
             cards.push(card);
         }
@@ -143,7 +143,7 @@ pub(super) async fn grant_code(
     let needs_customer =
         || Problem::definite(409, ProblemKind::CodeRefused, "A code needs a customer: nothing was bought.");
     let recipient = recipient.ok_or_else(|| needs_customer().at("discount_code"))?;
-    let discount = shop.buying.codes.discount(code, visitor::address(request), &shop.pages).await?;
+    let discount = shop.buying.codes.discount(code, visitor::guesser(request).await, &shop.pages).await?;
     for line in lines {
         shop.books.browse.offered_book(line.item, seen).await?;
     }
@@ -179,7 +179,9 @@ pub(super) async fn recipient(
     contents: impl AsyncFnOnce() -> Result<Contents, Problem>,
 ) -> Result<Option<Recipient>, Problem> {
     let Some(customer) = customer else { return check_anonymous_purchase(shop, request).await.map(|()| None) };
-    visitor::limit_orders(request, shop)?;
+    if visitor::guesser(request).await.is_some() {
+        visitor::limit_orders(request, shop)?;
+    }
     let settings = shop.settings.loaded().await?;
     let customer = check_customer(customer, settings.adds_tax())?;
     let depends_on_contents = customer.address.is_some() && settings.delivery().depend_on_contents();

@@ -1,6 +1,6 @@
 //! The gift cards of a checkout.
 //!
-//! Only the form carries their codes: a cookie would keep money in a shared browser. They are checked again with each request.
+//! The form carries their codes, and they are checked again with each request.
 
 use super::form::CheckoutForm;
 use crate::pages::gift_cards::explain;
@@ -26,7 +26,7 @@ pub(super) struct EnteredCards {
     typed: String,
 }
 
-/// The content of `parts/checkout_gift_cards.html`.
+/// The content of `parts/checkout_codes.html`.
 pub(super) struct CardField {
     pub(super) typed: String,
     /// The codes of the usable cards.
@@ -63,7 +63,7 @@ impl EnteredCards {
         }
         let mut cards = Self::default();
         let mut offers = Vec::new();
-        let find = async |text: &&str| shop.gift_cards.find(text, from).await?.offer(awaited);
+        let find = async |text: &&str| shop.gift_cards.find(text, Some(from)).await?.offer(awaited);
         for (text, result) in entered.iter().zip(join_all(entered.iter().map(find)).await) {
             let refusal = match (result, text.parse::<CardCode>()) {
                 (Ok(offer), Ok(code)) if offers.len() < MAX_CARDS => {

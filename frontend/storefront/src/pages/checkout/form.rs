@@ -48,12 +48,16 @@ pub(super) struct CheckoutForm {
     /// Whether any book has to come first, which can limit the ways to pay.
     #[serde(skip)]
     pub(super) waits: bool,
+    /// The field for a discount code or a gift card. Its text moves to `code` or `gift_card` before anything else happens.
+    pub(super) entry: String,
+    /// Not empty if the button beside the discount code was pressed.
+    pub(super) remove_code: String,
     /// The discount code as it is typed, and the one about which the page has said something.
     pub(super) code: String,
     pub(super) checked_code: String,
     /// Not empty if the total on the page includes that code's discount.
     pub(super) is_code_applied: String,
-    /// The code in the field for a gift card, and the one that the page has refused.
+    /// The gift card that was just entered, and the one that the page has refused.
     pub(super) gift_card: String,
     pub(super) refused_card: String,
     /// The codes of the gift cards that the page has shown as applied, and the cents that they pay.
@@ -66,6 +70,7 @@ pub(super) struct CheckoutForm {
     pub(super) handover: String,
     /// The name of a delivery rate; empty for the first one that applies.
     pub(super) delivery_rate: String,
+    pub(super) default_rate: String,
     pub(super) payment: String,
     pub(super) note: String,
     /// A checkbox: the name on the parcel and the gift message count only if this is not empty.
@@ -166,6 +171,7 @@ impl CheckoutForm {
             ("gift_cards", self.gift_cards),
             ("handover", self.handover),
             ("delivery_rate", self.delivery_rate),
+            ("default_rate", self.default_rate),
             ("payment", self.payment),
             ("is_gift", self.is_gift),
             ("note", self.note),
@@ -213,7 +219,7 @@ impl CheckoutForm {
     }
 
     pub(super) const fn is_update(&self) -> bool {
-        !self.update.is_empty() || !self.remove_card.is_empty()
+        !self.update.is_empty() || !self.remove_card.is_empty() || !self.remove_code.is_empty()
     }
 
     /// What the customer saw of the lines.
@@ -247,12 +253,19 @@ impl CheckoutForm {
         self.customer.delivery.destination(&settings.delivery().countries())
     }
 
-    pub(super) fn rate_choice<'a>(&'a self, settings: &'a ShopSettings, contents: Contents) -> Option<RateChoice<'a>> {
+    pub(super) fn rate_choice<'a>(
+        &'a self,
+        settings: &'a ShopSettings,
+        contents: Contents,
+        goods_cents: Option<u64>,
+    ) -> Option<RateChoice<'a>> {
         Some(RateChoice {
             settings,
             destination: self.destination(settings)?,
             contents,
             sent: &self.delivery_rate,
+            sent_default: &self.default_rate,
+            goods_cents: goods_cents.unwrap_or(0),
             free_from: None,
         })
     }

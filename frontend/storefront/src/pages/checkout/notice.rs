@@ -202,7 +202,7 @@ impl Comparison<'_> {
             return Vec::new();
         }
         let rest = self.summary.rest.as_ref().map(|row| self.texts.gift_cards().new_rest(&row.amount));
-        self.card_refusals.iter().cloned().chain(rest).map(|text| Point::new("gift_card", text)).collect()
+        self.card_refusals.iter().cloned().chain(rest).map(|text| Point::new("code", text)).collect()
     }
 
     fn has_other_total(&self) -> bool {

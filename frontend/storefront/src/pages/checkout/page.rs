@@ -10,8 +10,10 @@ use super::{CheckoutVisit, Source};
 use crate::pages::discount::{self, CodeField, EnteredCode};
 use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
 use crate::pages::obstacles::{Obstacles, limit_ahead};
+use actix_web::HttpResponse;
 use askama::Template;
 use domain::customer::Handover;
+use domain::customer::Payment;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pricing::Contents;
 use public_api::v1::Cart;
@@ -59,10 +61,10 @@ struct CheckoutPage<'a> {
     waits: Waits,
     /// Whether books that have to come first are paid at once.
     is_prepaid: bool,
-    /// `None` in a shop without discount codes.
+    /// The label of the field for codes and cards; `None` in a shop that has neither.
+    code_label: Option<&'static str>,
     code: Option<CodeField>,
-    /// `None` in a shop without gift cards.
-    card_field: Option<CardField>,
+    card_field: CardField,
     /// The chosen way to pay, as the form sends it.
     payment: &'static str,
     /// What each order has and costs, if the checkout makes two.
@@ -188,7 +190,9 @@ impl CheckoutVisit<'_> {
         let lines = code.as_ref().and_then(EnteredCode::lines).or(lines.as_deref());
         let contents = lines.map_or(Contents::OnlyBooks, Contents::from_lines);
         let free_from = code.as_ref().and_then(|code| code.free_delivery_from);
-        let parcel = self.form.rate_choice(settings, contents).map(|choice| RateChoice { free_from, ..choice });
+        let snapshot = CartSnapshot::from(&cart);
+        let parcel =
+            self.form.rate_choice(settings, contents, snapshot.total).map(|choice| RateChoice { free_from, ..choice });
         let chosen_parcel = parcel.as_ref().filter(|_| self.form.is_delivery());
         let from = visitor::address(self.request);
         let cards = EnteredCards::check(self.shop, texts, &self.form, &waits.awaited, from, true).await;
@@ -208,7 +212,6 @@ impl CheckoutVisit<'_> {
         }
         let Self { shop, source, form, .. } = &self;
 
-        let snapshot = CartSnapshot::from(&cart);
         let code_field = code.as_ref().map(|code| code.field(shop, texts, &cart));
         let comparison = Comparison {
             settings,
@@ -225,7 +228,7 @@ impl CheckoutVisit<'_> {
         };
         let notice = comparison.notice(&occasion);
         let handover = form.handover(settings);
-        let (payment, gets_mails) = (form.payment(settings), settings.sender().is_some());
+        let payment = form.payment(settings);
         let is_prepaid = settings.is_prepaid(payment) && !waits.has_unconfirmed_lines();
         let joined = self.request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
         let page = CheckoutPage {
@@ -245,18 +248,12 @@ impl CheckoutVisit<'_> {
             is_delivery: matches!(handover, Handover::Delivery),
             payments: payment_choices(settings, texts, handover, payment, provider, &waits),
             payment: payment_method::form_value(payment),
-            card_field: (settings.has_gift_cards() || !form.gift_card.is_empty() || !form.gift_cards.is_empty())
-                .then(|| cards.into_field(texts, currency, summary.first_order_cents(), summary.two_orders.is_some())),
+            code_label: self.code_label(texts).await,
+            card_field: cards.into_field(texts, currency, summary.first_order_cents(), summary.two_orders.is_some()),
             is_prepaid,
             two_orders: summary.describe_orders(texts, currency, &words, is_prepaid),
-            waiting_terms: waits.is_first_order_waiting().then(|| {
-                if is_prepaid {
-                    prepaid_terms(texts, gets_mails)
-                } else {
-                    waiting_terms(settings, texts, payment, gets_mails, waits.needs_only_confirmation())
-                }
-            }),
-            code: code_field.or(shop.buying.codes.are_offered().await.then(CodeField::default)),
+            waiting_terms: describe_wait(settings, texts, &waits, payment, is_prepaid),
+            code: code_field,
             cart: words,
             waits,
             amount: summary.total_cents.map_or_else(|| OPEN.into(), |cents| cents.to_string()),
@@ -267,7 +264,22 @@ impl CheckoutVisit<'_> {
             legal: legal_notes(settings, texts),
             has_new_quantity: matches!(occasion, Occasion::QuantityChange) || self.request.query_string() == "mended",
         };
-        Ok(self.with_session(discount::remember(self.request, code.as_ref(), private_page(occasion.status(), &page))))
+        Ok(self.with_code_cookies(code.as_ref(), private_page(occasion.status(), &page)))
+    }
+
+    fn with_code_cookies(&self, code: Option<&EnteredCode>, response: HttpResponse) -> HttpResponse {
+        let mut response = discount::remember(self.request, code, response);
+        if !self.form.remove_card.is_empty() {
+            response = discount::remember_cards(self.request, "", response);
+        }
+        self.with_session(response)
+    }
+
+    /// A code or a card that was entered stays in sight, also if the shop has just lost its last one.
+    async fn code_label(&self, texts: Texts) -> Option<&'static str> {
+        let CheckoutForm { code, gift_card, gift_cards, .. } = &self.form;
+        let has_entry = [code, gift_card, gift_cards].iter().any(|text| !text.is_empty());
+        discount::field_label(self.shop, texts).await.or(has_entry.then(|| texts.discounts().code()))
     }
 
     async fn code(&self, cart: &Cart, settings: &ShopSettings) -> Option<EnteredCode> {
@@ -325,6 +337,23 @@ impl CheckoutVisit<'_> {
         };
         if is_same_purchase { self.form.key.clone() } else { Uuid::new_v4().to_string() }
     }
+}
+
+fn describe_wait(
+    settings: &ShopSettings,
+    texts: Texts,
+    waits: &Waits,
+    payment: Payment,
+    is_prepaid: bool,
+) -> Option<String> {
+    let gets_mails = settings.sender().is_some();
+    waits.is_first_order_waiting().then(|| {
+        if is_prepaid {
+            prepaid_terms(texts, gets_mails)
+        } else {
+            waiting_terms(settings, texts, payment, gets_mails, waits.needs_only_confirmation())
+        }
+    })
 }
 
 /// Returns how to pay in test mode.

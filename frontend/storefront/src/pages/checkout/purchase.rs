@@ -101,7 +101,12 @@ impl CheckoutVisit<'_> {
             Err(DetailsError::Fields(errors)) => return self.show(Occasion::Errors(errors)).await,
             Err(DetailsError::PaymentNotOffered) => return self.show(Occasion::Review).await,
         };
-        if self.form.has_unchecked_code() || self.form.has_unchecked_card() {
+        let has_new_rate = self.form.is_delivery()
+            && self
+                .form
+                .rate_choice(&settings, contents, self.form.total)
+                .is_some_and(|choice| choice.has_new_default());
+        if self.form.has_unchecked_code() || self.form.has_unchecked_card() || has_new_rate {
             return self.show(Occasion::Review).await;
         }
         if let Some(recipient) = recipient.as_mut().filter(|_| !self.form.is_code_applied.is_empty()) {
@@ -179,14 +184,18 @@ impl CheckoutVisit<'_> {
             None => false,
         };
         let response = self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" }));
-        forwarding::request(self.request, &order, discount::remember(self.request, None, response))
+        forwarding::request(
+            self.request,
+            &order,
+            discount::remember_cards(self.request, "", discount::remember(self.request, None, response)),
+        )
     }
 
     /// Gives the order the discount that the page has shown. If the code no longer applies, the total differs from the one on the
     /// button. Then nothing is bought, but a repeated form still finds its order.
     async fn grant_code(&self, recipient: &mut Recipient) {
         let from = visitor::address(self.request);
-        let discount = self.shop.buying.codes.discount(&self.form.code, from, &self.shop.pages).await;
+        let discount = self.shop.buying.codes.discount(&self.form.code, Some(from), &self.shop.pages).await;
         if let Err(error) = discount.and_then(|discount| Ok(recipient.grant(discount)?)) {
             tracing::debug!(%error, "a discount code no longer applies");
         }

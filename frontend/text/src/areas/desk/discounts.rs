@@ -73,7 +73,7 @@ texts! {
             en "Its current sale ends as soon as you save this one",
             de "Das laufende Angebot endet, sobald Sie dieses speichern";
         above_regular: en "No effect: the regular price is no higher", de "Ohne Wirkung: Der reguläre Preis ist nicht höher";
-        below_cap: en "Below the fixed price: end this sale", de "Unter dem gebundenen Preis: Beenden Sie das Angebot";
+        below_cap(price): en "Below the fixed price, so customers pay {price}", de "Unter dem gebundenen Preis, daher zahlen Kunden {price}";
         unfix: en "These prices aren’t fixed", de "Diese Bücher sind nicht preisgebunden";
         unfixed_price: en "Price is not fixed", de "Nicht preisgebunden";
         unfixed_price_hint:
@@ -193,11 +193,12 @@ texts! {
         prepayment_hint:
             en "Customers then have to pay online or in advance for books that you don’t have yet, so offer one of those. If you can’t get a book, it’s refunded.",
             de "Bücher, die noch nicht da sind, müssen dann online oder per Vorkasse bezahlt werden. Bieten Sie also eines davon an. Ist ein Buch nicht zu beschaffen, wird der Betrag erstattet.";
-        fixed_prices: en "Discounts on new books", de "Rabatte auf neue Bücher";
+        fixed_prices: en "Highest discount on new books (%)", de "Höchster Rabatt auf neue Bücher (%)";
         fixed_prices_hint:
-            en "Some countries fix book prices by law. This limits sales and discount codes.",
-            de "In manchen Ländern gilt die Buchpreisbindung. Die Einstellung begrenzt Angebote und Rabattcodes.";
-        as_in_country(rule): en "As in your country: {rule}", de "Wie in Ihrem Land: {rule}";
+            en "Some countries fix book prices by law. This limits codes and sales, including running ones. Enter 100 for no limit.",
+            de "In manchen Ländern gilt die Buchpreisbindung. Die Einstellung begrenzt Rabattcodes und Angebote, auch laufende. 100 bedeutet keine Grenze.";
+        as_in_country(rule): en "If empty, as in your country: {rule}.", de "Ohne Angabe wie in Ihrem Land: {rule}.";
+        invalid_cap: en "Enter a whole number from 0 to 100.", de "Geben Sie eine ganze Zahl von 0 bis 100 ein.";
         no_cap: en "No limit", de "Keine Grenze";
         cap(percent): en "Up to {percent}%", de "Höchstens {percent} %";
         no_discounts: en "None (fixed prices)", de "Keine (Preisbindung)";

@@ -15,6 +15,19 @@ texts! {
         imported: en "Imported", de "Importiert";
         issue: en "Issue card", de "Ausstellen";
         issue_hint: en "Take the money at your till. Bookend only keeps the balance.", de "Kassieren Sie an Ihrer Kasse. Bookend führt nur das Guthaben.";
+        own_code: en "The card’s own code (optional)", de "Eigener Code der Karte (optional)";
+        own_code_hint:
+            en "For a plastic card, scan its code last. Leave this empty to get a new code.",
+            de "Scannen Sie bei einer Plastikkarte zuletzt ihren Code. Bleibt das Feld leer, entsteht ein neuer Code.";
+        invalid_own_code(least):
+            en "A card’s code needs at least {least} letters and digits, and can’t be a book’s barcode. Nothing was issued.",
+            de "Ein Gutscheincode braucht mindestens {least} Buchstaben und Ziffern und darf nicht der Barcode eines Buches sein. Es wurde nichts ausgestellt.";
+        code_taken:
+            en "There’s already a card with this code, and its balance hasn’t changed. Cards can’t be topped up, so please take another one.",
+            de "Mit diesem Code gibt es schon einen Gutschein, und sein Guthaben bleibt unverändert. Gutscheine lassen sich nicht aufladen. Bitte nehmen Sie eine andere Karte.";
+        missing_card:
+            en "If this card went missing in the restore, enter its own code, or the customer may end up with two. For a new card, press “Issue card” again.",
+            de "Fehlt dieser Gutschein seit der Wiederherstellung, geben Sie seinen eigenen Code ein. Sonst hat der Kunde am Ende womöglich zwei. Für einen neuen Gutschein senden Sie das Formular noch einmal ab.";
         large_amount(amount):
             en "{amount} is a large amount. If it’s right, press “Issue card” again.",
             de "{amount} ist ein hoher Betrag. Wenn er stimmt, klicken Sie noch einmal auf „Ausstellen“.";
@@ -45,11 +58,28 @@ texts! {
             de "Für einen Verkauf an Ihrer Kasse. Buchen Sie ihn auch dort. Für eine Online-Bestellung nutzen Sie „Mit Gutschein bezahlen“ auf der Seite der Bestellung.";
         was_spent(amount): en "Taken from the card: {amount}.", de "Vom Gutschein abgebucht: {amount}.";
         was_refunded(amount): en "Of this payment, {amount} in total is back on the card.", de "Von dieser Zahlung sind insgesamt {amount} wieder auf dem Gutschein.";
-        was_blocked: en "The card is blocked. To replace it, issue a new card for its balance.", de "Der Gutschein ist gesperrt. Als Ersatz können Sie einen neuen über sein Guthaben ausstellen.";
+        was_loaded(amount): en "The card is now worth {amount}.", de "Der Gutschein hat jetzt einen Wert von {amount}.";
+        was_blocked: en "The card is blocked.", de "Der Gutschein ist gesperrt.";
         was_unblocked: en "The card is valid again.", de "Der Gutschein gilt wieder.";
         was_revoked: en "The card is cancelled, and has no value any more.", de "Der Gutschein ist storniert und hat keinen Wert mehr.";
         block: en "Block card", de "Gutschein sperren";
-        block_hint: en "For a lost or stolen card. You can unblock it again.", de "Für verlorene oder gestohlene Gutscheine. Sie können die Sperre wieder aufheben.";
+        block_hint: en "You can then replace the card, or unblock it again.", de "Danach können Sie den Gutschein ersetzen oder wieder entsperren.";
+        block_reason: en "Reason for blocking", de "Grund der Sperre";
+        lost: en "Lost or stolen", de "Verloren oder gestohlen";
+        suspicion: en "Suspected misuse", de "Verdacht auf Missbrauch";
+        unpaid: en "Its payment has gone back", de "Die Zahlung wurde zurückgebucht";
+        unpaid_hint:
+            en "The payment for this card was charged back or refunded, so don’t replace it. It’s unblocked automatically if you win the dispute.",
+            de "Die Zahlung für diesen Gutschein wurde zurückgebucht oder erstattet. Ersetzen Sie ihn daher nicht. Geht der Streitfall zu Ihren Gunsten aus, wird er automatisch entsperrt.";
+        replace: en "Replace card", de "Gutschein ersetzen";
+        replace_hint: en "This moves the balance to a card with a new code.", de "Das Guthaben geht auf einen Gutschein mit neuem Code über.";
+        replaced: en "Moved to a new card", de "Auf einen neuen Gutschein übertragen";
+        code_shown: en "Code shown for printing", de "Code zum Drucken angezeigt";
+        lost_title: en "Amount spent since the backup", de "Seit der Sicherung eingelöster Betrag";
+        lost_hint:
+            en "Only for a payment that the restore has lost. Don’t take the card for a new sale until cards can be spent again.",
+            de "Nur für eine Zahlung, die bei der Wiederherstellung verloren ging. Für neue Verkäufe gilt der Gutschein erst wieder, wenn Gutscheine freigegeben sind.";
+        spent_before_restore: en "Spent before the restore", de "Vor der Wiederherstellung eingelöst";
         unblock: en "Unblock card", de "Sperre aufheben";
         unblock_hint: en "Leave it blocked if you’ve replaced it with a new card.", de "Lassen Sie ihn gesperrt, wenn Sie ihn durch einen neuen ersetzt haben.";
         revoke_title: en "Issued by mistake?", de "Irrtümlich ausgestellt?";
@@ -78,8 +108,8 @@ texts! {
             en "Gift cards can’t be spent, because the shop was restored from a backup. An administrator needs to read and hide the notice on Today.",
             de "Gutscheine lassen sich nicht einlösen, weil der Shop aus einer Sicherung wiederhergestellt wurde. Ein Administrator muss den Hinweis unter „Heute“ lesen und ausblenden.";
         restored:
-            en "Gift cards and codes with limited uses are frozen until you hide this notice. Money that customers have spent since the backup is back on their cards. Cards that you sold since then are missing, and cards that you blocked are valid again. Block any card that you know was spent, and issue new cards to customers whose cards are missing.",
-            de "Gutscheine und begrenzte Rabattcodes sind gesperrt, bis Sie diesen Hinweis ausblenden. Was seit der Sicherung eingelöst wurde, ist wieder auf den Gutscheinen. Seitdem verkaufte Gutscheine und Sperren fehlen. Sperren Sie Gutscheine, von denen Sie wissen, dass sie eingelöst wurden, und ersetzen Sie fehlende durch neue.";
+            en "Gift cards and codes with limited uses are frozen until you hide this notice. Money that customers have spent since the backup is back on their cards, so enter those payments on each card’s page first. Cards that you blocked since then are valid again, and newer cards are missing. Issue a missing card again with its own code.",
+            de "Gutscheine und begrenzte Rabattcodes sind gesperrt, bis Sie diesen Hinweis ausblenden. Was seit der Sicherung eingelöst wurde, ist wieder auf den Gutscheinen. Tragen Sie diese Zahlungen zuerst beim jeweiligen Gutschein nach. Seither gesperrte Gutscheine gelten wieder, und neuere fehlen. Stellen Sie einen fehlenden Gutschein mit seinem eigenen Code noch einmal aus.";
 
         online_title: en "Sell cards online", de "Gutscheine online verkaufen";
         amounts: en "Amounts", de "Beträge";
@@ -127,7 +157,7 @@ texts! {
 
         report_hint: en "A card counts towards your sales when it’s spent, not when it’s sold.", de "Der Verkauf eines Gutscheins ist kein Umsatz. Er zählt beim Einlösen.";
         opening: en "Outstanding at the start", de "Offen zu Beginn";
-        written_off: en "Blocked, expired or cancelled", de "Gesperrt, abgelaufen oder storniert";
+        written_off: en "Blocked or expired", de "Gesperrt oder verfallen";
         outstanding: en "Outstanding at the end", de "Offen am Ende";
         see_report: en "What you owe on cards", de "Offene Guthaben";
 
@@ -145,8 +175,16 @@ texts! {
         limited_code: en "Code with limited uses", de "Begrenzter Rabattcode";
         card_revoked: en "Gift card cancelled", de "Gutschein storniert";
         refunded_to_blocked:
-            en "A refund has gone to a gift card that is blocked. Unless you’ve done so already, issue the customer a new card for that amount.",
-            de "Eine Erstattung ging auf einen gesperrten Gutschein. Stellen Sie dem Kunden einen neuen Gutschein über diesen Betrag aus, falls das noch nicht geschehen ist.";
+            en "A refund has gone to a gift card that is blocked as lost. Unless you’ve done so already, open that card and press “Replace card”.",
+            de "Eine Erstattung ging auf einen Gutschein, der als verloren gesperrt ist. Falls noch nicht geschehen, öffnen Sie ihn und wählen Sie „Gutschein ersetzen“.";
+        paid_with_unpaid(amount):
+            en "{amount} of this order was paid with a gift card whose own payment was charged back or refunded. The shop doesn’t have that money.",
+            de "{amount} dieser Bestellung wurden mit einem Gutschein bezahlt, dessen eigene Zahlung zurückgebucht oder erstattet wurde. Dieses Geld hat der Shop nicht.";
+        refunded_to_unpaid:
+            en "The refund has gone to a gift card that stays blocked, because its own payment has gone back. Don’t issue a new card for it.",
+            de "Die Erstattung ging auf einen Gutschein, der gesperrt bleibt, weil seine eigene Zahlung zurückgebucht wurde. Stellen Sie dafür keinen neuen aus.";
+        paying_card_unpaid: en "The payment for this order’s gift card has gone back", de "Die Zahlung für den eingelösten Gutschein wurde zurückgebucht";
+        paying_card_paid: en "This order’s gift card is paid for again", de "Der eingelöste Gutschein ist wieder bezahlt";
         card_paid_again: en "Gift card paid for again", de "Gutschein wieder bezahlt";
         card_blocked: en "Gift card blocked, because its payment has gone back", de "Gutschein gesperrt, weil seine Zahlung zurückging";
 

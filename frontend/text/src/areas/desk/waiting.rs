@@ -120,6 +120,12 @@ texts! {
         promise_overdue(title):
             en "Customers are waiting for “{title}”, whose promised copies haven’t been received. Scan the delivery, or postpone the on-sale date to tell them.",
             de "Kunden warten auf „{title}“, doch die zugesagten Exemplare sind noch nicht gebucht. Scannen Sie die Lieferung, oder verschieben Sie den Erstverkaufstag, damit die Kunden davon erfahren.";
+        unanswered_delays: en "Delays not yet agreed to", de "Verzögerungen ohne Zustimmung";
+        needs_consent:
+            en "This customer has paid, and their books are now more than 30 days late or have no date. They haven’t said yet whether they’ll wait. Ask them, and cancel the order if you get no answer.",
+            de "Die Bestellung ist bezahlt, und ihre Bücher kommen über 30 Tage später oder haben keinen Termin. Ob der Kunde warten möchte, ist noch offen. Fragen Sie nach, und stornieren Sie, wenn keine Antwort kommt.";
+        accept_delay: en "The customer will wait", de "Der Kunde wartet";
+        delay_accepted: en "The customer agreed to wait for the new date", de "Der Kunde hat dem neuen Termin zugestimmt";
         keep_back: en "Keep it off the shelves until then.", de "Halten Sie es bis dahin zurück.";
         awaits_day:
             en "All its copies are reserved. The order will move on automatically as soon as they’ve been received and can be sold.",
