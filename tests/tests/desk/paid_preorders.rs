@@ -194,7 +194,7 @@ async fn a_late_edition_is_neither_sold_nor_released_until_it_is_received() {
     let till = Clerk::new(service.desk.clone(), "hand-over").await;
     till.scans(&["S-1"]).await.has_text(&["recorded as still to come"]);
     waits_for(&service, "di", 5, "on-receipt", 201).await;
-    service.counts("Awaiting stock", 4).await;
+    service.desk.wait_for_text("/desk/today", &["Awaiting stock (4)"]).await;
 
     // The ISBN alone would mean the ordinary edition.
     let clerk = Clerk::new(service.desk.clone(), "receive").await;

@@ -1,5 +1,9 @@
 //! What an order that is paid online accepts, and what follows from it. `tools/proof` checks the steps under all interleavings.
 
+use crate::online_payment::rounds::ROUND_MS;
+use domain::balance::BalanceId;
+use domain::draw::{BalanceEvent, Draw, DrawKey, DrawKind};
+use domain::online_payment::provider::{Session, SessionState};
 use super::{record, shipped};
 use crate::advance_payment::{has_lapsed, is_awaited, lapse_ms};
 use crate::ledger::join;
@@ -253,4 +257,31 @@ fn a_new_payment_can_replace_a_pending_refund_of_the_owner() {
         Booking { before: 1, direction: Direction::Payment, cents: 3400, method: Some(Method::Cash), form: None };
     assert!(record(&mut order, EventKind::Booked(cash)));
     assert_eq!((bookable(&order), automatic_refund(&order)), ([0, 0], None));
+}
+
+#[test]
+fn a_card_that_pays_a_part_ends_the_round_unless_no_other_can_begin() {
+    let mut order = placed();
+    let terms = order.terms.as_mut().expect("terms");
+    (terms.payment_link_ms, terms.pay_by_ms) = (Some(0), Some(3 * ROUND_MS));
+    let page = PaymentPage { session: id("cs"), url: Some("page".into()), is_test: false, round_ms: Some(ROUND_MS) };
+    add(&mut order, PaymentEvent::Opened(page));
+    let after_reading = |order: &Order, state, now_ms| {
+        let session = Session { id: id("cs"), state, is_test: false };
+        steps::next(order, Call::Read(id("cs")), Ok(Answer::Session(session)), now_ms)
+    };
+    let open = || SessionState::Open { url: "page".into() };
+    assert_eq!(after_reading(&order, open(), PAYMENT_WINDOW_MS), PaymentStep::Wait);
+
+    let key = DrawKey { balance: BalanceId(uuid::Uuid::nil()), form: 7 };
+    let draw = Draw { kind: DrawKind::Card { ending: "ABCD".parse().expect("an ending"), cents: 1000 }, key };
+    for event in [BalanceEvent::Requested(draw), BalanceEvent::Drawn(draw)] {
+        assert!(record(&mut order, event.into()));
+    }
+    assert_eq!(after_reading(&order, open(), 0), PaymentStep::Wait, "the next session would last over a day");
+    assert_eq!(after_reading(&order, open(), PAYMENT_WINDOW_MS), PaymentStep::Call(Call::Close(id("cs"))));
+    let ending = PaymentEvent::RoundEnded(ROUND_MS);
+    assert_eq!(after_reading(&order, SessionState::Expired, PAYMENT_WINDOW_MS), PaymentStep::Record(ending.clone()));
+    add(&mut order, ending);
+    assert_eq!((steps::first(&order), order.sold_cents()), (PaymentStep::Call(Call::Open), 2400));
 }

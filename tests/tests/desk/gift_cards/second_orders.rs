@@ -21,7 +21,9 @@ async fn order_both(service: &Service, copies: u32, cards: &[&GiftCard], code: O
     let mut body = order_body(&[(1, 1), (2, copies)], cards);
     body["lines"][1]["wait"] = json!(true);
     body["customer"]["payment"] = json!("online");
-    body["discount_code"] = json!(code);
+    if let Some(code) = code {
+ body["discount_code"] = json!(code);
+}
     PlacedOrder::from_answer(&order(&service.shop, 201, &body).await)
 }
 

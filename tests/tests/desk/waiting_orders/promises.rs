@@ -74,7 +74,7 @@ async fn books_from_the_shelf_do_not_wait_for_a_preorder() {
 
     first.advance(&service, "cancelled").await;
     service.mail(EMAIL, "This doesn’t cancel your separate order for the books that are coming later").await;
-    wait_for_stock(&service.shop, &[2, 0, 0]).await;
+    wait_for_stock(&service.shop, &[2, 0, 0, 5]).await;
     service.desk.wait_for_text("/desk/orders", &["Awaiting stock 1"]).await;
 }
 
