@@ -1,20 +1,20 @@
 //! What an order that is paid online accepts, and what follows from it. `tools/proof` checks the steps under all interleavings.
 
-use crate::online_payment::rounds::ROUND_MS;
-use domain::balance::BalanceId;
-use domain::draw::{BalanceEvent, Draw, DrawKey, DrawKind};
-use domain::online_payment::provider::{Session, SessionState};
 use super::{record, shipped};
 use crate::advance_payment::{has_lapsed, is_awaited, lapse_ms};
 use crate::ledger::join;
+use crate::online_payment::rounds::ROUND_MS;
 use crate::online_payment::steps::{self, Answer, Call, PaymentStep};
 use crate::online_payment::{automatic_refund, bookable_cents, obstacles, payment_url, review};
 use crate::tasks::{PAYMENT_WAIT_MS, Task, ToDo, is_completed, is_open, mails, tasks};
+use domain::balance::BalanceId;
 use domain::booking::{Booking, Direction, Method};
 use domain::customer::Payment;
+use domain::draw::{BalanceEvent, Draw, DrawKey, DrawKind};
 use domain::event::{EventKind, Mail};
 use domain::fulfilment::Remainder;
 use domain::online_payment::provider::{Failure, Refund, RefundRequest, RefundState, Search};
+use domain::online_payment::provider::{Session, SessionState};
 use domain::online_payment::{
     Charge, Dispute, DisputeState, Ending, Obstacle, OnlineRefund, PAYMENT_WINDOW_MS, PaymentEvent, PaymentPage,
     ProviderId, RefundKey,

@@ -22,8 +22,8 @@ async fn order_both(service: &Service, copies: u32, cards: &[&GiftCard], code: O
     body["lines"][1]["wait"] = json!(true);
     body["customer"]["payment"] = json!("online");
     if let Some(code) = code {
- body["discount_code"] = json!(code);
-}
+        body["discount_code"] = json!(code);
+    }
     PlacedOrder::from_answer(&order(&service.shop, 201, &body).await)
 }
 
