@@ -88,6 +88,7 @@ translation! {
             "The shipping charge has changed, so we haven’t placed your order. Please check the new total.";
     }
     corrections {
+        went_elsewhere: "To the order’s shipping address";
         manager_hint:
             "Can also change books, prices and stock, record returns and refunds, import register sales and download reports.";
         reverses(number, date): "This cancels invoice {number} dated {date}. A new invoice replaces it.";
@@ -197,7 +198,7 @@ translation! {
             "To run a sale, select the books in your list of books and choose “Put on sale”. Customers find them under “Sale” in the menu.";
         no_sale_prices: "No sale is running or planned. Select some books under “Listed” and choose “Put on sale”.";
         stock_only_hint:
-            "For signed and limited editions. Customers can order or preorder only the copies that you’ve entered as stock.";
+            "For signed and limited editions. Customers can order or preorder only the copies that you have or have been promised.";
         free_delivery: "Free shipping";
         benefit_hint: "Free shipping applies to all rates within your country.";
         value_hint: "Such as 20 for 20%. Leave it empty for free shipping.";
@@ -557,6 +558,11 @@ translation! {
         ];
     }
     desk_waiting {
+        promise_label_hint: "The whole edition, including preordered copies, if none of it has arrived yet";
+        fewer_than_ordered(ordered):
+            "Customers have preordered {ordered}. Scan the whole delivery, because it replaces the promised copies. If it’s short, the latest orders go on waiting.";
+        short_delivery(titles):
+            "Fewer copies have come than customers have preordered: {titles}. If more follow, receive them as usual. Otherwise cancel the missing copies under “Purchasing”.";
         title_hint:
             "The book will be added to the catalog with no stock. Customers won’t be able to order it themselves.";
         waits_now(titles):
@@ -785,6 +791,9 @@ translation! {
             "We didn’t receive your payment in time, so we’ve canceled your order. If you’d still like to give the book, please order it again from the gift list.";
     }
     rates {
+        taxed_address: "Local rate for shipped orders";
+        by_origin: "By my store’s address, if in this state";
+        delivery_tax: "Shipping charge";
         choice: "Shipping method";
         only_codes(codes): "Only to these ZIP codes: {codes}.";
         start_of_time:

@@ -81,8 +81,8 @@ texts! {
             de "Für Restauflagen und ausländische Titel, die Sie frei reduzieren dürfen.";
         stock_only: en "Only these copies", de "Nur diese Exemplare";
         stock_only_hint:
-            en "For signed and limited editions. Customers can order or pre-order only the copies that you’ve entered as stock.",
-            de "Für signierte und limitierte Ausgaben. Bestellen und vorbestellen lassen sich nur die Exemplare, die Sie als Bestand erfasst haben.";
+            en "For signed and limited editions. Customers can order or pre-order only the copies that you have or have been promised.",
+            de "Für signierte und limitierte Ausgaben. Bestellen und vorbestellen lassen sich nur die Exemplare, die Sie haben oder die Ihnen zugesagt sind.";
         yes: en "Yes", de "Ja";
         no: en "No", de "Nein";
 
