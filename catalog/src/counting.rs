@@ -85,6 +85,10 @@ impl Counting {
             let outcome = match shelves.get(&item) {
                 None => CountOutcome::Failed(Box::new(shortfall::no_such_item(item))),
                 Some(_) if used.contains(&reference) => CountOutcome::Repeated,
+                Some(_) if count.is_promise && self.has_released_orders(item).await? => {
+                    let detail = "Customers have been told that their copies are here. Count the book instead.";
+                    CountOutcome::Failed(Box::new(Problem::definite(409, ProblemKind::StepNotAllowed, detail)))
+                }
                 Some(stock) => compare(count, *stock),
             };
             if let CountOutcome::Booked(booked) = outcome {
@@ -144,6 +148,12 @@ impl Counting {
             ),
             _ => problem,
         })
+    }
+
+    /// Whether orders for a book can be packed already. They would take promised copies for real ones.
+    async fn has_released_orders(&self, item: ItemId) -> Result<bool, ReadError> {
+        let unpacked = Arc::clone(&self.unpacked).lock_owned().await;
+        Ok(self.seller.peers.store.unpacked_lines(unpacked, item).await?.iter().any(|line| line.is_promised))
     }
 
     /// Takes the `missing` copies of a book away from the orders that hold them, so that no customer is told of them.

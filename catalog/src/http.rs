@@ -160,6 +160,7 @@ fn sales() -> Vec<Endpoint> {
         internal(paths::READ_REFERENCES).body_up_to(BATCH_BYTES).post(items::used_references).example(r#"["key-k"]"#),
         internal(paths::READ_LAST_COUNTS).post(counts::last_counts).example(r#"{"books":[1,2],"since_ms":0}"#),
         internal(paths::READ_SHELVES).post(counts::shelves).example("[4294967000]"),
+        internal(paths::RECORD_PROMISE).post(counts::record_promise).example("[4294967000,false]"),
         internal(paths::ADJUST_STOCK)
             .post(items::adjust_here)
             .example(r#"{"item":4294967000,"delta":1,"reference":"r"}"#),

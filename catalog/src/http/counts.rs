@@ -2,10 +2,12 @@
 
 use super::AppState;
 use super::handover::Home;
+use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
 use domain::{ItemId, Problem};
 use serve::{Insider, Refusal, input};
 use std::collections::BTreeMap;
+use stock::command::Command;
 use stock::command::MAX_UNITS;
 use wire::count::{BookedQuery, CountOutcome, CountRequest, LastCountsQuery, MAX_BOOKS, ShelfStock};
 
@@ -50,4 +52,14 @@ pub(super) async fn booked(
     query: input::Json<BookedQuery>,
 ) -> Result<Json<Vec<ItemId>>, Refusal> {
     Ok(Json(app.counting.booked(&query.0).await?))
+}
+
+pub(super) async fn record_promise(
+    _: Insider,
+    app: Data<AppState>,
+    request: input::Json<(ItemId, bool)>,
+) -> Result<HttpResponse, Refusal> {
+    let (item, is_promised) = request.0;
+    app.seller.adjust_one(item, Command::RecordPromise { item, is_promised }).await.map_err(Refusal)?;
+    Ok(HttpResponse::NoContent().finish())
 }

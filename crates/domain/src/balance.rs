@@ -61,12 +61,22 @@ pub struct Card {
     /// The order with which it was bought, or for which it is store credit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order: Option<OrderNumber>,
+    /// For a replacement, the order that issued the first card.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub first_order: Option<OrderNumber>,
     /// From when it is no longer valid, in Unix milliseconds. Only imported cards expire.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "range::count_if_any")]
     pub expires_ms: Option<u64>,
     /// A number of the form that has issued it under its own code. It tells a repetition from a second sale of that plastic card.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub form: Option<u32>,
+}
+
+impl Card {
+    /// The order whose payment has brought the money on the card.
+    pub fn paying_order(self) -> Option<OrderNumber> {
+        self.order.or(self.first_order)
+    }
 }
 
 /// Why a gift card was issued.
@@ -111,6 +121,16 @@ pub enum Purpose {
     LostInRestore,
     /// The money moves to this new card.
     Replacement(BalanceId),
+}
+
+impl Purpose {
+    /// Whether it only puts a card's record right. Staff can do that while cards are frozen after a restore.
+    pub const fn is_correction(self) -> bool {
+        match self {
+            Self::Revocation | Self::LostInRestore => true,
+            Self::Order(_) | Self::Counter | Self::Replacement(_) => false,
+        }
+    }
 }
 
 /// Why a card is blocked.

@@ -62,6 +62,8 @@ pub enum Note {
     /// The end of the card's code, and its value.
     #[error("Issued the gift card ending in {0} for {1}.")]
     CardIssued(String, String),
+    #[error("Moved the balance of the gift card ending in {0} to the new card ending in {1}.")]
+    CardReplaced(String, String),
     #[error("Showed the code of the gift card ending in {0}.")]
     CardShown(String),
     #[error("Cancelled the gift card ending in {0}.")]

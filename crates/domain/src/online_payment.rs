@@ -173,7 +173,10 @@ impl Order {
     pub fn sold_cents(&self) -> u64 {
         let total_cents = self.payment_release().map_or_else(|| self.first_total_cents(), |(_, release)| release.cents);
         let later_cents = if self.is_paid_in_shop() { 0 } else { self.later_card_cents() };
-        total_cents.saturating_sub(self.checkout_card_cents() + later_cents)
+        let card_cents = self.checkout_card_cents() + later_cents;
+        // If copies were cancelled since the release, cards can pay for all that is left without reaching that total.
+        let is_covered = later_cents > 0 && self.charges().is_empty() && self.total_cents() <= card_cents;
+        if is_covered { 0 } else { total_cents.saturating_sub(card_cents) }
     }
 
     /// The total at the sale, in cents.

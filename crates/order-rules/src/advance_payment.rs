@@ -36,9 +36,11 @@ pub fn is_awaited(order: &Order) -> bool {
     deadline_ms(order).is_some() && order.fulfilment() == Fulfilment::Placed && order.payment_due_cents() > 0
 }
 
-/// Whether the deadline no longer applies, because a count missed a copy after the customer was asked to pay.
+/// Whether the deadline no longer applies, because a count missed a copy after the customer was asked to pay. A customer who pays for
+/// books that have yet to come is asked whether or not they are here.
 pub fn is_deadline_lifted(order: &Order) -> bool {
-    order.advances.iter().any(|step| step.shortage().is_some() && order.due_since_ms() <= step.at_ms)
+    !order.lacks_release()
+        && order.advances.iter().any(|step| step.shortage().is_some() && order.due_since_ms() <= step.at_ms)
 }
 
 /// The time from which the order is to be cancelled, in Unix milliseconds.

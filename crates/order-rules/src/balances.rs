@@ -158,12 +158,22 @@ fn card_step(order: &Order) -> Option<BalanceStep> {
 
 /// Keeps an order's cards blocked for as long as the money for them is missing.
 fn blocking(order: &Order) -> Option<BalanceStep> {
-    let round = (0..usize::MAX).find(|round| !order.has_balance_event(BalanceEvent::Unblocked(*round)))?;
+    let round = current_round(order);
     match (has_money_for_cards(order), order.has_balance_event(BalanceEvent::Blocked(round))) {
         (false, false) => Some(BalanceStep::Block(round)),
         (true, true) => Some(BalanceStep::Unblock(round)),
         (true, false) | (false, true) => None,
     }
+}
+
+/// How often the order's cards have been unblocked.
+fn current_round(order: &Order) -> usize {
+    (0..usize::MAX).take_while(|round| order.has_balance_event(BalanceEvent::Unblocked(*round))).count()
+}
+
+/// The round in which the order's cards are blocked; `None` if they are not.
+pub fn blocked_round(order: &Order) -> Option<usize> {
+    Some(current_round(order)).filter(|round| order.has_balance_event(BalanceEvent::Blocked(*round)))
 }
 
 fn has_money_for_cards(order: &Order) -> bool {

@@ -5,6 +5,8 @@
 
 use domain::booking::{Direction, Method};
 use domain::code::label_code;
+use domain::draw::{BalanceEvent, DrawKey};
+use domain::event::EventKind;
 use domain::offers::{self, StockedOffer};
 use domain::order::Order;
 use domain::till::TillLine;
@@ -205,6 +207,14 @@ fn names_clearly(line: &TillLine, book: &ItemState) -> bool {
     }
 }
 
+/// Whether staff have taken a gift card in the shop. A customer can also enter one on the order's page.
+fn is_taken_by_staff(order: &Order, key: DrawKey) -> bool {
+    order.events.iter().filter(|event| !event.by.is_anonymous()).any(|event| match &event.kind {
+        EventKind::Balance(event) => matches!(**event, BalanceEvent::Requested(draw) if draw.key == key),
+        _ => false,
+    })
+}
+
 fn twin_kind(line: &TillLine, order: &Order, item: ItemId) -> Option<TwinKind> {
     let is_within = |at_ms: u64, late_ms: u64| at_ms + EARLY_MS >= line.at_ms && at_ms <= line.until_ms + late_ms;
     if order.is_counter_sale() {
@@ -219,7 +229,7 @@ fn twin_kind(line: &TillLine, order: &Order, item: ItemId) -> Option<TwinKind> {
         .valid_bookings(Direction::Payment)
         .filter(|one| {
             matches!(one.booking.method, None | Some(Method::Cash | Method::Card))
-                || one.draw.is_some_and(|key| key.form != 0)
+                || one.draw.is_some_and(|key| is_taken_by_staff(order, key))
         })
         .map(|one| order.clock_ms(one.at_ms))
         .collect();

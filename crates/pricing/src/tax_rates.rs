@@ -29,6 +29,14 @@ pub struct RateLine {
     pub is_delivery_untaxed: bool,
 }
 
+impl RateLine {
+    /// Whether two lines are for one state, but differ in the choices that hold for all its goods.
+    pub fn contradicts(&self, other: &Self) -> bool {
+        let choices = |line: &Self| (line.is_by_origin, line.is_delivery_untaxed);
+        self.place == other.place && choices(self) != choices(other)
+    }
+}
+
 /// When a rate begins. Of two rates that have begun, the greater one applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Start {

@@ -398,6 +398,11 @@ impl Machine for Batch {
                 let fields = Fields { sale: sale.map(|sale| Some(Promotion { limit, ..sale })), ..Fields::default() };
                 self.decide(Command::Set { item, fields }, entry_writer)
             }
+            Command::RecordPromise { item, is_promised } => {
+                let is_first = self.shelf.book(item).is_some_and(|book| book.state.promised.is_unset());
+                let fields = Fields { promised: is_first.then_some(is_promised), ..Fields::default() };
+                self.decide(Command::Set { item, fields }, entry_writer)
+            }
             Command::Advance { order, from, to, instead_of } => {
                 let now_ms = self.now_ms;
                 self.advance(order, entry_writer, |shelf| shelf.advance(order, (from, to), instead_of, now_ms))

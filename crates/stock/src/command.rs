@@ -60,6 +60,8 @@ pub enum Command {
     },
     /// Give a book's promotion, if it has one, the shop's limit on discounts.
     LimitSale { item: ItemId, limit: Option<SaleLimit> },
+    /// Record whether a book's copies are only promised, unless that has been recorded before.
+    RecordPromise { item: ItemId, is_promised: bool },
     /// Advance an order by one fulfilment step. Repeated, it changes nothing.
     Advance {
         order: OrderId,
@@ -223,7 +225,8 @@ pub enum Reply {
     /// To [`Command::Give`].
     Given(TransferAnswer),
     /// To [`Command::Adjust`], [`Command::BookCount`], [`Command::ReceivePromised`], [`Command::TakeStock`],
-    /// [`Command::Set`], [`Command::LimitSale`], [`Command::Cover`], [`Command::Keep`], [`Command::Settle`] and [`Command::Note`].
+    /// [`Command::Set`], [`Command::LimitSale`], [`Command::RecordPromise`], [`Command::Cover`],
+    /// [`Command::Keep`], [`Command::Settle`] and [`Command::Note`].
     Adjusted(Result<(), AdjustError>),
     /// To [`Command::Advance`]: the valid sale of the order, with all its steps.
     Advanced(Result<RecordedSale, AdvanceError>),

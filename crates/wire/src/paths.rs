@@ -55,6 +55,8 @@ pub const ARCHIVE_BOOKS: &str = "/internal/books/archive";
 pub const PROMOTIONS: &str = "/internal/books/sale-prices";
 /// Gives all open promotions a [`SaleLimit`](domain::promotion::SaleLimit), or none, and returns how many that has changed.
 pub const SALE_LIMIT: &str = "/internal/books/sale-limit";
+/// Catalog: records whether a book's copies are only promised.
+pub const RECORD_PROMISE: &str = "/internal/books/promise";
 /// Takes a [`PriorPriceRequest`](crate::promotion::PriorPriceRequest), and returns a price for each known book.
 pub const PRIOR_PRICES: &str = "/internal/books/prior-prices";
 /// Returns the [`SampleCounts`](crate::item::SampleCounts).

@@ -53,7 +53,8 @@ struct BookPage {
     promise_typed: String,
     is_promised: bool,
     /// Whether staff can say that its copies have yet to come.
-    is_limited: bool,
+    /// A limited edition, unless copies of it are known to have come.
+    can_be_promised: bool,
     /// The current price, and a new one that the operator has to confirm, in cents.
     cents: u32,
     price_to_confirm: Option<u32>,
@@ -173,6 +174,7 @@ fn done(texts: Texts, query: &BookQuery) -> Option<Notice> {
         "promise" if query.counted < query.ordered => {
             return Some(Notice::refusal(texts.desk_waiting().promise_too_small()));
         }
+        "still-promised" => texts.desk_waiting().still_promised(),
         "counted-before" => texts.desk_books().counted_before(),
         "difference" => texts.desk_books().stock_changed(),
         "received-and-back" => texts.desk_books().received_and_back(),
@@ -271,13 +273,21 @@ async fn describe_count(desk: &Desk, id: ItemId, name: &str, outcome: CountOutco
     match outcome {
         CountOutcome::Booked(booked) => {
             // Copies that the count has found may have gone to waiting orders.
-            let now = if booked.difference() > 0 { desk.shop.stock.inventory.shelf_stock(id).await } else { None };
-            let ordered = now.map_or(booked.before.ordered, |stock| stock.ordered.min(booked.counted));
+            let now = desk.shop.stock.inventory.shelf_stock(id).await;
+            if name == "count" && now.is_some_and(|stock| stock.is_promised) {
+                return Ok("still-promised".into());
+            }
+            let ordered = now
+                .filter(|_| booked.difference() > 0)
+                .map_or(booked.before.ordered, |stock| stock.ordered.min(booked.counted));
             Ok(format!("{name}&counted={}&ordered={ordered}", booked.counted))
         }
         CountOutcome::Repeated => Ok("counted-before".into()),
         CountOutcome::Outdated => {
             Err(Problem::definite(409, ProblemKind::CountOutdated, desk.texts.desk_books().count_outdated()))
+        }
+        CountOutcome::Failed(problem) if problem.kind == ProblemKind::StepNotAllowed => {
+            Err(Problem::definite(409, problem.kind, desk.texts.desk_waiting().too_late_to_promise()))
         }
         CountOutcome::Failed(problem) => Err(*problem),
     }
@@ -324,7 +334,8 @@ async fn render(
             count_typed: sent(ChangedValue::Count).unwrap_or_default(),
             promise_typed: sent(ChangedValue::Promise).unwrap_or_default(),
             is_promised: shelf.is_some_and(|shelf| shelf.is_promised),
-            is_limited: state.stock_only.value,
+            can_be_promised: state.stock_only.value
+                && (state.promised.is_unset() || shelf.is_some_and(|shelf| shelf.copies() == 0)),
             count: shelf.map_or_else(|| state.count(), |shelf| shelf.for_sale),
             shelf,
             cover: cover_href(&found.value),

@@ -22,6 +22,9 @@ pub(super) fn mistake(rates: &TaxRates, texts: Texts) -> Option<String> {
         if let Some(percent) = line::rate_as_fraction(line) {
             return Some(texts.setup().fraction(&line.text, percent, line.tax.rate));
         }
+        if rates.0.iter().any(|other| other.contradicts(line)) {
+            return Some(texts.rates().other_choices().into());
+        }
         let other = seen.insert((line.place.country, &line.place.region, &line.class, line.start), &line.text)?;
         Some(texts.setup().two_rates(&line.place, other, &line.text))
     })

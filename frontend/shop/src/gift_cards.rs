@@ -6,7 +6,7 @@ mod counter;
 mod keys;
 pub mod report;
 
-pub use counter::{CounterError, IssuedCard, NewCard};
+pub use counter::{CounterError, IssuedCard, NewCard, Replacement};
 pub use keys::CodeKeys;
 
 use crate::common::change_record::ChangeRecord;
@@ -14,7 +14,6 @@ use crate::common::currency::Currency;
 use crate::common::guesses::Guesses;
 use crate::common::internal_setting::save_internal_setting;
 use crate::system::restore_notice::RestoreNotice;
-use domain::balance::Purpose;
 use domain::balance::{Balance, BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::gift_card::{CardCode, CodeEnding};
 use domain::waiting::AwaitedLine;
@@ -134,7 +133,7 @@ impl GiftCards {
         Ok(balances)
     }
 
-    /// Makes the one change of a request.
+    /// Makes the changes of a request, and returns the answer to the last one.
     pub(crate) async fn change(
         &self,
         request: &BalanceRequest,
@@ -147,8 +146,7 @@ impl GiftCards {
         &self,
         request: &BalanceRequest,
     ) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
-        // Staff have to be able to put the cards right.
-        let spends = |(_, change): &(BalanceId, BalanceChange)| matches!(change, BalanceChange::Take { purpose, .. } if !matches!(purpose, Purpose::LostInRestore | Purpose::Revocation));
+        let spends = |(_, change): &(BalanceId, BalanceChange)| matches!(change, BalanceChange::Take { purpose, .. } if !purpose.is_correction());
         if self.is_frozen() && request.changes.iter().any(spends) {
             let detail =
                 "Gift cards are frozen since the shop was restored. An administrator has to read the notice on Today.";

@@ -136,7 +136,7 @@ pub fn address(request: &HttpRequest) -> Address {
 /// Returns the address by which a purchase is limited; `None` in a shop that is not public, and for a program with a token.
 pub async fn limited_buyer(request: &HttpRequest) -> Option<Address> {
     shared_addresses(request)?;
-    seller(request).await.is_err().then(|| address(request))
+    guesser(request).await
 }
 
 /// Returns the address by which guesses at codes are limited; `None` for a program with a token.

@@ -34,7 +34,7 @@ async fn a_sale_and_a_code_reach_the_checkout_with_chromium() {
     fills_in(&browser).await;
     // Enter applies the code, and orders nothing.
     browser.types("#code", "news10\u{e007}").await;
-    browser.says("#about-code", "Code NEWS10 applied: 10% off.").await;
+    browser.says("#about-code small", "Code NEWS10 applied: 10% off.").await;
     browser.says("#to-pay dd", "€9.63").await;
     let is_below = "const box = (id) => document.getElementById(id).getBoundingClientRect();
         return box('sums').bottom <= box('order').top;";

@@ -29,7 +29,7 @@ async fn a_new_card_pays_at_the_checkout_with_chromium() {
     browser.wait_for_script().await;
     fills_in(&browser).await;
     // Enter applies the card, and orders nothing.
-    browser.types("#gift_card", &format!("{code}\u{e007}")).await;
+    browser.types("#code", &format!("{code}\u{e007}")).await;
     browser.wait_for_text("€14.30 will stay on the card").await;
     browser.assert_accessible("checkout-with-gift-card").await;
     browser.clicks("#order").await;

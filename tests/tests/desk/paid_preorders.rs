@@ -232,6 +232,27 @@ async fn undoing_a_short_delivery_brings_the_promise_back() {
 }
 
 #[tokio::test]
+async fn copies_of_released_orders_are_not_promised_again() {
+    let (service, _) = with_signed_edition().await;
+    service.submits("/desk/books/5/edit", &[("on_sale", &in_days(0))]).await;
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    let received = clerk.books(&list_of(&clerk.scans(&["S-1"; 5]).await)).await;
+    service.mail("cy@example.org", "has arrived at the shop").await;
+    clerk.presses(&received, "undo-receipt").await.has_status(409);
+    assert_lacks_wording(&plain_text(&service.desk.opens("/desk/books/5").await.text), &["Still to come"]);
+}
+
+#[tokio::test]
+async fn delivered_copies_stay_when_their_edition_is_limited_later() {
+    let stock = format!("id,isbn,title,topic,price,units,on_sale\n1,{LEDGER},Signed,novels,30,0,{}\n", in_days(30));
+    let service = Service::start_with_stock(small_shop(), &stock).await;
+    receives(&service, &[LEDGER; 4]).await;
+    service.submits("/desk/books/1/edit", &[("stock_only", "yes")]).await;
+    receives(&service, &[LEDGER; 2]).await;
+    wait_for_stock(&service.shop, &[6]).await;
+}
+
+#[tokio::test]
 async fn a_customer_who_has_paid_is_asked_about_a_long_delay() {
     let shop = start().await;
     let service = &shop.service;

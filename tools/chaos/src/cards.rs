@@ -214,7 +214,7 @@ impl CardHolders {
         let read = |row: &str| {
             let cells: Vec<&str> = row.split(',').collect();
             let amounts = cells.get(4..11)?.iter().map(|amount| amount.replace('.', "").parse().ok());
-            Some((cells.last()?.parse().ok()?, amounts.collect::<Option<Vec<i64>>>()?.try_into().ok()?))
+            Some((cells.get(12)?.parse().ok()?, amounts.collect::<Option<Vec<i64>>>()?.try_into().ok()?))
         };
         let rows = table.lines().skip(1);
         rows.map(|row| read(row).ok_or_else(|| ChaosError::new(format!("the report has the row {row}")))).collect()

@@ -76,7 +76,7 @@ impl CardHistory {
 
     /// Why staff have blocked the card, whether or not its payment has gone back since.
     pub fn block_by_staff(&self) -> Option<BlockReason> {
-        self.latest_block(|entry| !entry.by.is_anonymous())
+        self.latest_block(|entry| !entry.by.is_anonymous() && entry.block_reason() != Some(BlockReason::Unpaid))
     }
 
     fn latest_block(&self, counts: impl Fn(&BalanceEntry) -> bool) -> Option<BlockReason> {
@@ -88,6 +88,15 @@ impl CardHistory {
     pub fn purposes(&self) -> BTreeSet<Purpose> {
         let takes = self.entries.iter().filter(|entry| matches!(entry.change, BalanceChange::Take { .. }));
         takes.filter_map(|entry| entry.change.purpose()).collect()
+    }
+
+    /// The cards to which money has moved, each with its cents, the oldest first.
+    pub fn replacements(&self) -> Vec<(BalanceId, u64)> {
+        let moved = |movement: Movement<'_>| match movement.entry.change {
+            BalanceChange::Take { purpose: Purpose::Replacement(id), total, .. } => Some((id, total)),
+            _ => None,
+        };
+        self.movements().into_iter().filter_map(moved).collect()
     }
 
     /// Who has issued the card; anonymous if it was bought online.

@@ -31,7 +31,10 @@ impl Touched {
                 self.items.insert(*item);
                 self.references.insert(reference.clone());
             }
-            Command::Set { item, .. } | Command::LimitSale { item, .. } | Command::Cover { item, .. } => {
+            Command::Set { item, .. }
+            | Command::LimitSale { item, .. }
+            | Command::RecordPromise { item, .. }
+            | Command::Cover { item, .. } => {
                 self.items.insert(*item);
             }
             Command::Advance { order, .. } | Command::CancelLines { order, .. } => drop(self.orders.insert(*order)),

@@ -13,6 +13,7 @@ use domain::gift_card::CardCode;
 use domain::{IdempotencyKey, OrderNumber, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::clock;
+use shop::gift_cards::Replacement;
 use text::Link;
 use text::formats::Moment;
 use uuid::Uuid;
@@ -44,8 +45,7 @@ struct CardPage {
     /// Why it is blocked, if that needs more than its history says.
     warning: Option<&'static str>,
     reasons: Vec<Choice>,
-    /// The cents that a new card would get, and the key of that form.
-    replacement: Option<(u64, Uuid)>,
+    replacement: Option<Replacement>,
     has_money: bool,
     is_revoked: bool,
     /// A card that belongs to an order is taken back there, together with its payment.
@@ -144,6 +144,8 @@ pub(crate) struct CardForm {
     amount: String,
     #[serde(default)]
     before: u64,
+    /// For a replacement, the number of earlier ones.
+    number: Option<usize>,
     reason: Option<BlockReason>,
 }
 
@@ -162,6 +164,7 @@ struct CardView<'a> {
     desk: &'a Desk,
     history: CardHistory,
     card: Card,
+    replacement: Option<Replacement>,
     query: CardQuery,
 }
 
@@ -170,7 +173,8 @@ impl<'a> CardView<'a> {
         let unknown = || Problem::definite(404, ProblemKind::NoSuchGiftCard, "There is no such gift card.");
         let history = desk.shop.gift_cards.history(id.parse().map_err(|_| unknown())?).await?.ok_or_else(unknown)?;
         let card = history.balance.card().ok_or_else(unknown)?;
-        Ok(Self { desk, history, card, query: desk.query()? })
+        let replacement = desk.shop.gift_cards.next_replacement(&history).await?;
+        Ok(Self { desk, history, card, replacement, query: desk.query()? })
     }
 
     fn href(&self) -> String {
@@ -180,8 +184,10 @@ impl<'a> CardView<'a> {
     /// The code, if this member of staff has issued the card with the key in the address.
     fn issued_code(&self) -> Option<CardCode> {
         let keys = &self.desk.shop.gift_cards.keys;
-        let code = keys.counter_code(self.desk.who(), &IdempotencyKey::fresh(self.query.key?));
-        Some(code).filter(|code| keys.card_id(code) == self.history.id && !self.history.is_revoked())
+        let is_own = self.history.issuer() == Some(self.desk.who()) && !self.history.is_revoked();
+        let key = self.query.key.filter(|_| is_own)?;
+        let codes = [keys.counter_code(self.desk.who(), &IdempotencyKey::fresh(key)), keys.replacement_code(key)];
+        codes.into_iter().find(|code| keys.card_id(code) == self.history.id)
     }
 
     fn notice(&self) -> Option<String> {
@@ -239,7 +245,7 @@ impl<'a> CardView<'a> {
             reasons: BlockReason::BY_HAND
                 .map(|one| Choice::new(one.as_str(), wording::block_reason(texts, one)))
                 .into(),
-            replacement: (balance.is_blocked && !is_unpaid && cents > 0).then(|| (cents, Uuid::new_v4())),
+            replacement: self.replacement,
             has_money: cents > 0,
             is_revoked: history.is_revoked(),
             is_revocable: balance.used == 0 && card.order.is_none(),
@@ -256,10 +262,11 @@ impl<'a> CardView<'a> {
         let result = match form.what {
             CardAction::Issue => return Err(FormRefusal::incomplete(texts)),
             CardAction::Replace => {
-                let key = key().ok().filter(|_| form.before > 0).ok_or_else(|| FormRefusal::incomplete(texts))?;
-                let new = cards.replace(history, form.before, &IdempotencyKey::fresh(key), by).await;
+                let is_valid = |number: &usize| form.before > 0 && *number <= history.replacements().len();
+                let number = form.number.filter(is_valid).ok_or_else(|| FormRefusal::incomplete(texts))?;
+                let new = cards.replace(history, Replacement { number, cents: form.before }, by).await;
                 return new
-                    .map(|new| format!("{PATH}/{}?key={key}", new.id))
+                    .map(|(id, key)| format!("{PATH}/{id}?key={key}"))
                     .map_err(|error| FormRefusal::new(desk, error));
             }
             CardAction::Spend | CardAction::SpendLost => {
@@ -308,9 +315,6 @@ pub(crate) async fn submit(SellerForm(desk, form): SellerForm<CardForm>, id: Pat
     };
     let mut page = CardView::load(&desk, &id).await.unwrap_or(view).page();
     page.notice = Some(Notice::refusal(text));
-    if matches!(form.what, CardAction::Replace) && keeps_key {
-        page.replacement = form.key.map(|key| (form.before, key));
-    }
     if matches!(form.what, CardAction::Spend | CardAction::SpendLost) {
         page.key = form.key.filter(|_| keeps_key).unwrap_or(page.key);
         page.amount = form.amount;

@@ -50,6 +50,7 @@ fn read_card(text: &str) -> Option<(BalanceId, Card)> {
         ending: ending.parse().ok()?,
         origin: CardOrigin::Imported,
         order: None,
+        first_order: None,
         expires_ms: Some(expires_ms.parse::<u64>().ok()?.min(range::LAST_MS)).filter(|ms| *ms > 0),
     };
     Some((id.parse().ok()?, card))
@@ -100,6 +101,7 @@ pub(crate) async fn preview(AdministratorUpload(desk, mut form): AdministratorUp
                 ending: code.ending(),
                 origin: CardOrigin::Imported,
                 order: None,
+                first_order: None,
                 expires_ms,
             },
         ))

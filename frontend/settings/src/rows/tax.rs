@@ -47,12 +47,15 @@ pub(super) fn to_lines(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellEr
         if let Some(percent) = rate_as_fraction(&line) {
             errors.add(index, Column::Rate, &texts.setup().rate_as_fraction(percent, line.tax.rate));
         }
-        if !seen.insert((line.place.to_string(), line.class, line.start)) {
+        if !seen.insert((line.place.to_string(), line.class.clone(), line.start)) {
             errors.add(index, Column::Class, texts.setup().second_rate());
         }
-        lines.push(line.text);
+        if lines.iter().any(|other| line.contradicts(other)) {
+            errors.add(index, Column::TaxedAddress, texts.rates().other_choices());
+        }
+        lines.push(line);
     }
-    lines
+    lines.into_iter().map(|line| line.text).collect()
 }
 
 /// Returns the question about a row that begins to tax the whole United States. `shown` is the text that the page showed.

@@ -51,6 +51,14 @@ pub struct IssuedCard {
     pub code: CardCode,
 }
 
+/// A move of money from a card to a new one.
+#[derive(Clone, Copy, Debug)]
+pub struct Replacement {
+    /// The number of earlier replacements of the same card.
+    pub number: usize,
+    pub cents: u64,
+}
+
 impl GiftCards {
     /// Returns a card with all its entries, also while a catalog is down.
     pub async fn history(&self, id: BalanceId) -> Result<Option<CardHistory>, Problem> {
@@ -87,7 +95,8 @@ impl GiftCards {
         let form = own_code.as_ref().map(|_| self.keys.counter_draw(by, key).0.as_fields().0);
         let code = own_code.unwrap_or_else(|| self.keys.counter_code(by, key));
         let id = self.keys.card_id(&code);
-        let card = Card { cents, ending: code.ending(), origin, order: None, expires_ms: None, form };
+        let card =
+            Card { cents, ending: code.ending(), origin, order: None, first_order: None, expires_ms: None, form };
         match self.open(id, card, by).await? {
             Some(stored) if stored == card => Ok(IssuedCard { id, code }),
             Some(stored) if stored.form != form => Err(CounterError::CodeTaken),
@@ -110,20 +119,53 @@ impl GiftCards {
         Ok(change.balance.card())
     }
 
-    /// Moves the `cents` that are left on a card to a new one. If this fails halfway, the same key completes it.
+    /// Returns the replacement that a card can get: one that has failed halfway, or a new one for what is left on a blocked card.
+    pub async fn next_replacement(&self, old: &CardHistory) -> Result<Option<Replacement>, Problem> {
+        let reason = old.block_reason();
+        if reason == Some(BlockReason::Unpaid) {
+            return Ok(None);
+        }
+        let earlier = old.replacements();
+        if let Some((number, (id, cents))) = earlier.iter().copied().enumerate().next_back()
+            && self.history(id).await?.is_none_or(|new| new.balance.card().is_none())
+        {
+            return Ok(Some(Replacement { number, cents }));
+        }
+        let cents = old.balance.remaining_cents();
+        Ok((reason.is_some() && cents > 0).then_some(Replacement { number: earlier.len(), cents }))
+    }
+
+    /// Moves money from a card to a new one. Returns that card's id, and the key from which its code follows.
     pub async fn replace(
         &self,
         old: &CardHistory,
-        cents: u64,
-        key: &IdempotencyKey,
+        Replacement { number, cents }: Replacement,
         by: &OperatorName,
-    ) -> Result<IssuedCard, CounterError> {
+    ) -> Result<(BalanceId, Uuid), CounterError> {
         if old.block_reason() == Some(BlockReason::Unpaid) {
             return Err(BalanceRefusal::Blocked.into());
         }
-        let purpose = Purpose::Replacement(self.keys.card_id(&self.keys.counter_code(by, key)));
-        self.take(old.id, cents, purpose, key, by).await?;
-        self.issue(NewCard { cents, origin: CardOrigin::Replacement, own_code: None }, key, by).await
+        // Nothing here depends on the form or on who sends it, so anyone can complete a replacement.
+        let key = self.keys.replacement_key(old.id, number);
+        let code = self.keys.replacement_code(key);
+        let id = self.keys.card_id(&code);
+        let take =
+            BalanceChange::Take { draw: DrawId(id.0), total: cents, purpose: Purpose::Replacement(id), max_uses: None };
+        self.change_card(old.id, take, by).await?;
+        let card = Card {
+            cents,
+            ending: code.ending(),
+            origin: CardOrigin::Replacement,
+            order: None,
+            first_order: old.balance.card().and_then(Card::paying_order),
+            expires_ms: None,
+            form: None,
+        };
+        if self.change_card(id, BalanceChange::Open(card), by).await?.is_new {
+            let old_ending = old.balance.card().map(|old| old.ending.to_string()).unwrap_or_default();
+            self.changes.record(by, Note::CardReplaced(old_ending, card.ending.to_string())).await;
+        }
+        Ok((id, key))
     }
 
     /// Records that a member of staff is about to see a card's code.
@@ -170,10 +212,15 @@ impl GiftCards {
 
     /// A card that is blocked already keeps its reason.
     pub async fn block(&self, card: &CardHistory, reason: BlockReason, by: &OperatorName) -> Result<(), CounterError> {
-        if card.balance.is_blocked {
-            return Ok(());
-        }
-        self.change_card(card.id, BalanceChange::BlockFor(reason), by).await.map(drop)
+        let reasons = match (card.block_reason(), card.block_by_staff()) {
+            (None, _) => vec![reason],
+            // The history then has the staff's reason, which keeps the card blocked if its payment comes back.
+            (Some(BlockReason::Unpaid), None) => vec![reason, BlockReason::Unpaid],
+            (Some(_), _) => return Ok(()),
+        };
+        let changes = reasons.into_iter().map(|reason| (card.id, BalanceChange::BlockFor(reason))).collect();
+        self.change(&BalanceRequest { changes, by: by.clone(), cancelled_order: None }).await??;
+        Ok(())
     }
 
     pub async fn unblock(&self, id: BalanceId, by: &OperatorName) -> Result<(), CounterError> {

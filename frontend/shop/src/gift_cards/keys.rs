@@ -49,6 +49,15 @@ impl CodeKeys {
         CardCode::from_bits(self.hash(&["counter", by.as_str(), key.as_str()]))
     }
 
+    /// The secret from which the code of a card's replacement follows, after so many earlier ones.
+    pub(super) fn replacement_key(&self, old: BalanceId, number: usize) -> Uuid {
+        Uuid::from_u128(self.hash(&["replacement key", &old.to_string(), &number.to_string()]))
+    }
+
+    pub fn replacement_code(&self, key: Uuid) -> CardCode {
+        CardCode::from_bits(self.hash(&["replacement", &key.to_string()]))
+    }
+
     /// The draw with which this member of staff, or this program, takes money from a card with this key.
     pub fn counter_draw(&self, by: &OperatorName, key: &IdempotencyKey) -> DrawId {
         DrawId(Uuid::from_u128(self.hash(&["draw", by.as_str(), key.as_str()])))

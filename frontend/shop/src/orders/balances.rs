@@ -36,6 +36,13 @@ pub struct OrderBalances {
     locks: KeyedLock<OrderId>,
 }
 
+/// What has become of the payment for an order's cards.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CardMoney {
+    Missing,
+    Back,
+}
+
 impl OrderBalances {
     pub(crate) fn new(orders: &Arc<Orders>, queues: &Arc<Queues>, cards: &Arc<GiftCards>) -> Self {
         Self {
@@ -87,10 +94,10 @@ impl OrderBalances {
             BalanceStep::Issue(card) => self.issue(order, card).await.map(|()| BalanceEvent::Issued(card.key))?,
             BalanceStep::Simulate => BalanceEvent::Simulated,
             BalanceStep::Block(round) => {
-                self.follow_cards(order, round, false).await.map(|()| BalanceEvent::Blocked(round))?
+                self.follow_cards(order, round, CardMoney::Missing).await.map(|()| BalanceEvent::Blocked(round))?
             }
             BalanceStep::Unblock(round) => {
-                self.follow_cards(order, round, true).await.map(|()| BalanceEvent::Unblocked(round))?
+                self.follow_cards(order, round, CardMoney::Back).await.map(|()| BalanceEvent::Unblocked(round))?
             }
             BalanceStep::ReportCancellation { origin, is_from_checkout } => {
                 self.record_in(origin, BalanceEvent::PartCancelled { is_from_checkout }).await?;
@@ -105,7 +112,7 @@ impl OrderBalances {
     }
 
     /// Blocks or unblocks the order's cards and their replacements, and tells the orders that they have paid for.
-    async fn follow_cards(&self, order: &Order, round: usize, is_paid: bool) -> Result<(), Problem> {
+    async fn follow_cards(&self, order: &Order, round: usize, money: CardMoney) -> Result<(), Problem> {
         let mut ids: Vec<BalanceId> =
             cards_in_circulation(order).map(|key| self.cards.keys.order_card_id(order.id, key)).collect();
         while let Some(id) = ids.pop() {
@@ -113,11 +120,11 @@ impl OrderBalances {
             let Some(card) = self.cards.history(id).await?.filter(|card| card.balance.card().is_some()) else {
                 continue;
             };
-            self.set_block(&card, is_paid).await?;
+            self.set_block(&card, money).await?;
             // Read again, because the card may have paid just before its block.
             for purpose in self.cards.history(id).await?.unwrap_or(card).purposes() {
                 match purpose {
-                    Purpose::Order(number) if is_paid => {
+                    Purpose::Order(number) if money == CardMoney::Back => {
                         self.record_in(number, BalanceEvent::CardPaid(id, round)).await?;
                     }
                     Purpose::Order(number) => self.record_in(number, BalanceEvent::CardUnpaid(id, round)).await?,
@@ -129,14 +136,14 @@ impl OrderBalances {
         Ok(())
     }
 
-    async fn set_block(&self, card: &CardHistory, is_paid: bool) -> Result<(), Problem> {
-        let change = match (is_paid, card.block_reason()) {
-            (false, _) => BalanceChange::BlockFor(BlockReason::Unpaid),
+    async fn set_block(&self, card: &CardHistory, money: CardMoney) -> Result<(), Problem> {
+        let change = match (money, card.block_reason()) {
+            (CardMoney::Missing, _) => BalanceChange::BlockFor(BlockReason::Unpaid),
             // A card that staff have blocked stays so, because it may have been replaced.
-            (true, Some(BlockReason::Unpaid)) => {
+            (CardMoney::Back, Some(BlockReason::Unpaid)) => {
                 card.block_by_staff().map_or(BalanceChange::Unblock, BalanceChange::BlockFor)
             }
-            (true, Some(BlockReason::Lost | BlockReason::Suspicion) | None) => return Ok(()),
+            (CardMoney::Back, Some(BlockReason::Lost | BlockReason::Suspicion) | None) => return Ok(()),
         };
         self.cards.change_card(card.id, change, &OperatorName::default()).await?;
         Ok(())
@@ -152,8 +159,15 @@ impl OrderBalances {
 
     async fn issue(&self, order: &Order, OrderCard { key, cents, origin }: OrderCard) -> Result<(), Problem> {
         let code = self.cards.keys.order_code(order.id, key);
-        let card =
-            Card { cents, ending: code.ending(), origin, order: Some(order.number), expires_ms: None, form: None };
+        let card = Card {
+            cents,
+            ending: code.ending(),
+            origin,
+            order: Some(order.number),
+            first_order: None,
+            expires_ms: None,
+            form: None,
+        };
         let gives_credit =
             |event: &&Event| matches!(event.kind, EventKind::Booked(booking) if CardKey::from_booking(booking) == key);
         let by = order.events.iter().find(gives_credit).map(|event| event.by.clone()).unwrap_or_default();

@@ -10,7 +10,7 @@ use domain::event::{EventKind, Return};
 use domain::gift_card::CardKey;
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind, Quantity};
-use order_rules::balances::{can_lower_online_payment, next_step};
+use order_rules::balances::{blocked_round, can_lower_online_payment};
 use order_rules::balances::{is_revoked, is_specimen, store_credit_cents};
 use order_rules::events::EventRequest;
 use order_rules::online_payment::rounds;
@@ -70,19 +70,21 @@ impl OrderService {
     }
 
     /// Reads the payments for the gift cards that have paid for an order, and returns the order with any warning from that.
-    pub(super) async fn review_cards(&self, order: Order) -> Result<Order, Problem> {
+    pub(super) async fn review_cards(&self, mut order: Order) -> Result<Order, Problem> {
         let ids: Vec<BalanceId> =
             order.all_draws().iter().filter(|draw| draw.cents() > 0).map(|draw| draw.key.balance).collect();
         let cards = self.gift_cards.balances(&ids).await?;
-        let mut has_news = false;
-        for number in cards.values().filter_map(|balance| balance.card()?.order) {
+        for (id, number) in cards.iter().filter_map(|(id, balance)| Some((*id, balance.card()?.paying_order()?))) {
             let mut issuer = self.reader.by_number(number).await?;
             // Its scheduled review finds what can't be read now.
             drop(self.online_payments.review(&mut issuer).await);
-            has_news |= next_step(&issuer).is_some();
-            self.balances.follow(issuer).await;
+            // The issuer warns this order too, unless release 0.6 has blocked its card.
+            if let Some(round) = blocked_round(&self.balances.follow(issuer).await) {
+                let warning = BalanceEvent::CardUnpaid(id, round).into();
+                order = self.orders.add_event(&order, warning, OperatorName::default()).await?;
+            }
         }
-        Ok(if has_news { self.reader.by_number(order.number).await? } else { order })
+        Ok(order)
     }
 
     /// Gives a card back what staff have taken from it by mistake.

@@ -17,6 +17,7 @@ use domain::tax::{Exemption, TaxRate};
 use domain::{Fulfilment, ItemId, Money, OperatorName, Problem};
 use order_rules::corrections::{self, CorrectionError};
 use pricing::Destination;
+use settings::ShopSettings;
 
 const MAX_RECIPIENT_CHARS: usize = 1_500;
 const MAX_RECIPIENT_LINES: usize = 12;
@@ -156,8 +157,10 @@ impl OrderService {
         if !order.is_delivery() {
             return Ok(None);
         }
-        let is_american = self.settings.current().is_american();
-        if is_american && changes.is_delivery_address.unwrap_or_else(|| names_taxed_address(order, old)) {
+        let settings = self.settings.current();
+        if settings.is_american()
+            && changes.is_delivery_address.unwrap_or_else(|| names_taxed_address(&settings, order, old))
+        {
             match american_place(new.address()) {
                 Some(place)
                     if american_place(old.address()).as_ref() != Some(&place)
@@ -224,8 +227,8 @@ fn after_event(error: impl Into<Problem>) -> Problem {
 }
 
 /// Whether the invoice of a delivery is addressed to the American place for which it is taxed, and not to a billing address.
-pub fn names_taxed_address(order: &Order, recipient: &Addressee) -> bool {
-    let is_taxed = |place: Destination| place.zip_code() == recipient.taxed_zip_code.as_deref();
+pub fn names_taxed_address(settings: &ShopSettings, order: &Order, recipient: &Addressee) -> bool {
+    let is_taxed = |place: Destination| taxed_zip_code(settings, order, Some(&place)) == recipient.taxed_zip_code;
     order.is_delivery() && american_place(recipient.address()).is_some_and(is_taxed)
 }
 

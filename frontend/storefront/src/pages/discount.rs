@@ -125,6 +125,11 @@ impl EnteredCode {
             let titles: Vec<&str> = books.map(|book| book.title.as_str()).collect();
             sentences.extend((!titles.is_empty()).then(|| words.not_for(titles.join("; "))));
         }
+        if let Benefit::Percent(percent) = discount.benefit {
+            let cap =
+                shop.settings.current().discount_rules(&shop.currency).cap.0.filter(|cap| (1..percent).contains(cap));
+            sentences.extend(cap.map(|cap| words.capped(cap)));
+        }
         sentences.join(" ")
     }
 

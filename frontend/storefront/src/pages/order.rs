@@ -105,7 +105,7 @@ struct OrderPage {
     /// Whether the order waits for the confirmation of a gift card or a code.
     awaits_draws: bool,
     /// The random number of the form for a gift card, if the customer can enter one.
-    card_form: Option<u32>,
+    card_form: Option<(u32, String)>,
     card_refusal: Option<String>,
     /// The number of new dates, if the customer has to say whether they keep the order.
     open_delay: Option<usize>,
@@ -189,7 +189,7 @@ async fn render(
         cards: card_links(texts, &shop.currency, order),
         awaits_draws: balances::awaits_draws(order),
         card_form: (settings.has_gift_cards() && balances::takes_customers_card(order))
-            .then(|| Uuid::new_v4().as_fields().0.max(1)),
+            .then(|| (Uuid::new_v4().as_fields().0.max(1), texts.money(order.payment_due_cents(), &shop.currency))),
         card_refusal,
         open_delay: needs_consent(order).then(|| order.postponements().count()),
         is_kept: request.query_string() == forms::KEPT && order.is_waiting() && !needs_consent(order),

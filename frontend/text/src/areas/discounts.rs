@@ -32,6 +32,7 @@ texts! {
             de "Wir haben den Code {code} für Ihre nächste Bestellung gespeichert: {offer}.";
         not_for(titles): en "It doesn’t apply to: {titles}.", de "Er gilt nicht für: {titles}.";
         discount(code): en "Discount ({code})", de "Rabatt ({code})";
+        capped(percent): en "On new books, the discount is limited to {percent}%.", de "Auf neue Bücher ist der Rabatt auf {percent} % begrenzt.";
         after_discount: en "After discount", de "Nach Abzug des Rabatts";
         saved_with_code(code): en "Saved with code {code}", de "Gespart mit dem Code {code}";
         saved_with_discount(reason): en "Saved with discount ({reason})", de "Gespart durch Rabatt ({reason})";

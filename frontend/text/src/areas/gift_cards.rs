@@ -61,6 +61,8 @@ texts! {
         first_order_only:
             en "Gift cards pay towards the first of your two orders. You can enter a card for the second on its own page.",
             de "Gutscheine gelten für die erste Ihrer beiden Bestellungen. Für die zweite können Sie einen Gutschein auf deren Seite eingeben.";
+        have_a_card: en "Have a gift card?", de "Sie haben einen Gutschein?";
+        use_for_rest(amount): en "You can use it towards the {amount} that is left to pay.", de "Sie können ihn für die offenen {amount} einlösen.";
         pay_with_card: en "Pay with a gift card", de "Mit Gutschein bezahlen";
         no_part_payment:
             en "At the moment, a gift card has to cover the whole amount of this order, and this one doesn’t. Nothing was taken from it.",

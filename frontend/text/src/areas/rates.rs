@@ -57,6 +57,9 @@ texts! {
         by_origin: en "By my shop’s address, if in this state", de "Nach der Anschrift des Ladens, wenn im selben Staat";
         delivery_tax: en "Delivery charge", de "Versandkosten";
         taxed: en "Taxed like the goods", de "Besteuert wie die Ware";
+        other_choices:
+            en "All rows of a state need the same choices for the local rate and for the delivery charge.",
+            de "Alle Zeilen eines Staates brauchen beim örtlichen Satz und bei den Versandkosten dieselbe Auswahl.";
         untaxed: en "Not taxed", de "Nicht besteuert";
         nationwide:
             en "This would tax customers in every state, including those without sales tax. Most shops collect tax only in their own state, so choose that instead. If you do mean the whole United States, save again.",

@@ -426,7 +426,7 @@ translation! {
             One: "The unrecognized book will stay on the list.",
             Other: "The {copies} unrecognized books will stay on the list.",
         };
-        receive_effect: "Received copies go on sale right away.";
+        receive_effect: "Received copies go on sale right away, or on their on-sale date.";
         shelf_hint: "Leave blank to count the whole store.";
         none_in_this_part: "There are none in this part of the catalog.";
         empty_phone: "Add the books the customer wants, including any you’ll need to special order.";
@@ -558,11 +558,12 @@ translation! {
         ];
     }
     desk_waiting {
+        left_to_preorder: "Left to preorder";
         promise_label_hint: "The whole edition, including preordered copies, if none of it has arrived yet";
         fewer_than_ordered(ordered):
-            "Customers have preordered {ordered}. Scan the whole delivery, because it replaces the promised copies. If it’s short, the latest orders go on waiting.";
+            "Customers have preordered {ordered}. Scan every copy that has come, because these replace the promised ones. If there are too few, the latest orders go on waiting.";
         short_delivery(titles):
-            "Fewer copies have come than customers have preordered: {titles}. If more follow, receive them as usual. Otherwise cancel the missing copies under “Purchasing”.";
+            "Fewer copies have come than customers have preordered: {titles}. If more follow, receive them as usual. Otherwise cancel the missing copies in the orders under “Awaiting stock”.";
         title_hint:
             "The book will be added to the catalog with no stock. Customers won’t be able to order it themselves.";
         waits_now(titles):
@@ -794,6 +795,7 @@ translation! {
         taxed_address: "Local rate for shipped orders";
         by_origin: "By my store’s address, if in this state";
         delivery_tax: "Shipping charge";
+        other_choices: "All rows of a state need the same choices for the local rate and for the shipping charge.";
         choice: "Shipping method";
         only_codes(codes): "Only to these ZIP codes: {codes}.";
         start_of_time:

@@ -49,6 +49,9 @@ wording! {
         CardIssued(ending, amount):
             en "Issued the gift card ending in {ending} for {amount}.",
             de "Gutschein mit der Endung {ending} über {amount} ausgestellt.";
+        CardReplaced(old, new):
+            en "Moved the balance of the gift card ending in {old} to the new card ending in {new}.",
+            de "Guthaben des Gutscheins mit der Endung {old} auf den neuen mit der Endung {new} übertragen.";
         CardShown(ending):
             en "Showed the code of the gift card ending in {ending}.",
             de "Code des Gutscheins mit der Endung {ending} angezeigt.";

@@ -99,6 +99,15 @@ impl Catalogs {
         .await
     }
 
+    /// Records whether a book's copies are only promised, unless that has been recorded before. Returns the book.
+    pub async fn record_promise(&self, item: ItemId, is_promised: bool) -> Result<ItemState, Problem> {
+        let send = async |to: Target| {
+            let body = (item, is_promised);
+            self.replicas.caller().post(&to.member, paths::RECORD_PROMISE, &body, timeouts::RELAYED_REQUEST).await
+        };
+        self.change_at_home(item, false, send).await
+    }
+
     /// Sets the price of a book and returns the changed book.
     ///
     /// # Errors

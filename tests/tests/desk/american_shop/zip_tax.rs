@@ -147,4 +147,11 @@ async fn a_state_can_tax_by_the_shops_address_and_spare_the_delivery() {
         service.report("zip-codes.csv", 2).await,
         ["24011,0,5.00,0.00,5.00,USD,", "24011,5.3,40.00,2.12,42.12,USD,"]
     );
+
+    let moved = [("reason", "recipient"), ("recipient", "Ann Lee\n1 Elm St\nBaltimore MD 21201"), ("rate-1", "5.3")];
+    crate::corrections::confirms(&service, &order, "invoice", &moved).await;
+    assert!(service.report("zip-codes.csv", 1).await.iter().any(|row| row.starts_with("MD,21201,")));
+
+    let rows = [("vat", "US-VA 5.3 origin\nUS-VA standard 5.3")];
+    service.posts("/desk/settings", &rows).await.has_status(422).has_text(&["the same choices"]);
 }

@@ -37,7 +37,7 @@ async fn an_order_that_a_charged_back_card_has_paid_is_not_packed_blindly() {
     service.shows(&books.desk, "Don’t issue a new card for it").await;
     let mail = service.mail(EMAIL, "because the payment for it was reversed").await;
     assert_lacks_wording(&mail.text, &["we’ll give you a new one"]);
-    let replace = [("what", "replace"), ("key", "00000000-0000-4000-8000-000000000001"), ("before", "3000")];
+    let replace = [("what", "replace"), ("number", "0"), ("before", "3000")];
     service.posts(&card.desk(), &replace).await.has_status(409);
 }
 
@@ -48,15 +48,16 @@ async fn a_chargeback_reaches_the_replacement_of_a_lost_card_until_it_is_won() {
     let (service, shop) = (&paying.service, &paying.service.shop);
     let (lost, bought, payment) = buy_online(&paying).await;
     let page = service.follows(&lost.desk(), &[("what", "block"), ("reason", "lost")]).await;
-    let key = hidden(&page.text, "key").expect("a form");
-    let replace = [("what", "replace"), ("key", &key), ("before", "3000")];
+    let number = hidden(&page.text, "number").expect("a form");
+    let replace = [("what", "replace"), ("number", &number), ("before", "3000")];
     service.submits(&lost.desk(), &replace).await;
     let new =
         GiftCard::from_code(shop, &code_in(&plain_text(&service.follows(&lost.desk(), &replace).await.text))).await;
     lost.wait_for_balance(shop, 0).await;
     let books = PlacedOrder::from_answer(&order(shop, 201, &order_body(&[(1, 1)], &[&new])).await);
 
-    dispute(&paying, &bought, &payment, "needs_response").await;
+    assert!(paying.stripe.dispute(&payment, "needs_response"));
+    service.posts(&books.desk, &[("to", "packed")]).await.has_status(409);
     service.shows(&books.desk, "whose own payment was charged back").await;
     new.spend(shop, "blocked", 100).await.has_status(409);
 
@@ -90,4 +91,20 @@ async fn store_credit_from_a_disputed_payment_is_blocked() {
     dispute(&paying, &books, &payment, "lost").await;
     service.shows(&credit.desk(), "Blocked: Its payment has gone back").await;
     assert_eq!(service.report("gift-cards.csv", 13).await, ["Ann,Ann,,unpaid"]);
+}
+
+#[tokio::test]
+async fn a_card_that_is_lost_during_a_dispute_stays_blocked_after_it() {
+    let paying = start().await;
+    paying.stripe.pretend_live_mode();
+    let service = &paying.service;
+    let (card, bought, payment) = buy_online(&paying).await;
+    dispute(&paying, &bought, &payment, "needs_response").await;
+    service.shows(&card.desk(), "Blocked: Its payment has gone back").await;
+    let page = service.follows(&card.desk(), &[("what", "block"), ("reason", "lost")]).await;
+    assert_eq!(hidden(&page.text, "number"), None, "it can't be replaced yet");
+
+    dispute(&paying, &bought, &payment, "won").await;
+    service.shows(&card.desk(), "Replace card").await;
+    card.spend(&service.shop, "stolen", 100).await.has_status(409);
 }

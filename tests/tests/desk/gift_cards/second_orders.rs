@@ -60,6 +60,21 @@ async fn the_card_that_got_the_refund_pays_for_the_second_order() {
 }
 
 #[tokio::test]
+async fn a_card_pays_for_what_is_left_of_a_second_order() {
+    let paying = start().await;
+    let (service, shop) = (&paying.service, &paying.service.shop);
+    let second = split(service, &order_both(service, 2, &[], None).await, "2").await;
+    receives(service, &[COMMA; 2]).await;
+    let session = paying.session(&second).await;
+    cancel_copies(service, &second, "2:1").await;
+    let card = GiftCard::issue(shop, 1100).await;
+    enter_card(service, &second, &card).await;
+    card.wait_for_balance(shop, 0).await;
+    second.advance(service, "packed").await;
+    assert!(!paying.stripe.pay(&session.id), "the payment page is closed");
+}
+
+#[tokio::test]
 async fn the_payment_page_of_a_second_order_asks_only_for_what_a_card_leaves() {
     let paying = start().await;
     let (service, shop) = (&paying.service, &paying.service.shop);

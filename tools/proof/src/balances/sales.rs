@@ -39,6 +39,7 @@ pub(super) fn opening() -> Op {
         ending: ending(),
         origin: CardOrigin::Sold,
         order: None,
+        first_order: None,
         expires_ms: None,
     };
     balance_op(BalanceChange::Open(card))

@@ -71,7 +71,11 @@ impl CorrectionForm<'_> {
                 let old = desk.shop.orders.documents.recipient(invoice.letterhead.address).await?;
                 let customer = desk.shop.order_reader.customer(order).await.filter(|_| is_customer_newer(order));
                 let has_billing_address = customer.as_ref().is_some_and(|customer| customer.billing_address.is_some());
-                let went_there = if names_taxed_address(order, &old) && !has_billing_address { "yes" } else { "no" };
+                let went_there = if names_taxed_address(&desk.settings(), order, &old) && !has_billing_address {
+                    "yes"
+                } else {
+                    "no"
+                };
                 let recipient =
                     customer.map_or(old, |customer| desk.shop.orders.documents.recipient_for(order, &customer));
                 let mut taxes = order.taxes();

@@ -138,7 +138,12 @@ impl Counter {
         copies: u32,
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
-        self.inventory.book_units(item, copies.into(), Some(&part_key(key, item, 0)), by).await
+        let book = self.inventory.book_units(item, copies.into(), Some(&part_key(key, item, 0)), by).await?;
+        // Otherwise these copies would count as promised if staff then limited the edition to them.
+        if book.promised.is_unset() && book.embargo(self.orders.settings.current().today()).is_some() {
+            return self.catalogs.record_promise(item, false).await;
+        }
+        Ok(book)
     }
 
     pub(super) async fn for_each_title<T>(

@@ -16,26 +16,26 @@ use wire::promotion::{PriorPriceRequest, PromotionChange, PromotionRequest};
 /// Time between two looks at the settings. A look sends no request.
 const LIMIT_POLL: Duration = Duration::from_millis(500);
 
-/// The looks after which a limit is applied again. A sale may have been saved meanwhile by a frontend with the former settings, or
+/// Time after which a limit is applied once more. A sale may have been saved meanwhile by a frontend with the former settings, or
 /// by a release that wrote no limits.
-const POLLS_UNTIL_REPETITION: u32 = 30;
+const REPETITION_DELAY: Duration = Duration::from_secs(15);
 
 impl Inventory {
     /// Keeps the open promotions within the shop's limit on discounts, as long as the frontend runs.
     pub(crate) async fn keep_sales_lawful(self, settings: Arc<SettingsStore>, currency: Arc<Currency>) {
         let mut applied = None;
-        let mut polls = 0_u32;
+        let mut repeat_at = Some(Instant::now() + REPETITION_DELAY);
         loop {
             if let Ok(settings) = settings.loaded().await {
                 let limit = settings.sale_limit(&currency);
                 let is_new = *applied.get_or_insert(limit) != limit;
-                if !is_new && polls != POLLS_UNTIL_REPETITION {
-                    polls = polls.saturating_add(1);
-                } else if let Err(error) = self.catalogs.limit_sales(limit).await {
-                    tracing::debug!(%error, "can't apply the limit on discounts to running sales; will retry");
-                } else {
-                    applied = Some(limit);
-                    polls = if is_new { 0 } else { polls + 1 };
+                if is_new || repeat_at.is_some_and(|at| at <= Instant::now()) {
+                    match self.catalogs.limit_sales(limit).await {
+                        Ok(_) => {
+                            (applied, repeat_at) = (Some(limit), is_new.then(|| Instant::now() + REPETITION_DELAY))
+                        }
+                        Err(error) => tracing::debug!(%error, "can't limit the discounts of running sales; will retry"),
+                    }
                 }
             }
             tokio::time::sleep(LIMIT_POLL).await;

@@ -69,6 +69,10 @@ impl Queues {
             tokio::time::sleep(REQUEST_SHARE).await;
         }
         for (&item, book) in &books {
+            // Release 0.6 recorded no promises. Without a record, this one would end on the first day of sale, delivered or not.
+            if book.state().promised.is_unset() && book.state().is_promised(today) {
+                drop(self.catalogs.record_promise(item, true).await);
+            }
             let can_release = demand.complete.contains(&item) && !book.state().is_held_back(today);
             if can_fill(book.state()) || can_release {
                 let is_untouched = self.browse.book(item, &Seen::default()).await?.value.state() == book.state();

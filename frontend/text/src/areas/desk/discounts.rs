@@ -138,10 +138,10 @@ texts! {
         cancel: en "Cancel", de "Abbrechen";
         see_totals: en "See what each code has sold", de "Umsatz je Code ansehen";
         no_discount_on_new_books:
-            en "Book prices are fixed in your country, so codes take nothing off new books. They apply to used books, other goods, and books marked “Price is not fixed”.",
+            en "Book prices are fixed, so codes take nothing off new books. They apply to used books, other goods, and books marked “Price is not fixed”.",
             de "Wegen der Buchpreisbindung gelten Codes nicht für neue Bücher, sondern nur für gebrauchte, für andere Waren und für Bücher mit dem Vermerk „Nicht preisgebunden“.";
         capped_on_new_books(percent):
-            en "Book prices are fixed in your country. A percentage takes at most {percent}% off new books, and an amount takes nothing off them.",
+            en "Discounts on new books are limited. A percentage takes at most {percent}% off new books, and an amount takes nothing off them.",
             de "Wegen der Buchpreisbindung gibt es auf neue Bücher höchstens {percent} % Rabatt. Codes über einen Betrag gelten für sie nicht.";
         no_free_delivery_of_books:
             en "Codes for free delivery don’t apply to orders with new books.",

@@ -84,7 +84,9 @@ texts! {
         unblock_hint: en "Leave it blocked if you’ve replaced it with a new card.", de "Lassen Sie ihn gesperrt, wenn Sie ihn durch einen neuen ersetzt haben.";
         revoke_title: en "Issued by mistake?", de "Irrtümlich ausgestellt?";
         revoke: en "Cancel this card", de "Gutschein stornieren";
-        revoke_hint: en "This takes the whole value off the card for good.", de "Damit verliert der Gutschein endgültig seinen ganzen Wert.";
+        revoke_hint:
+            en "This takes the whole value off the card for good. Its code can’t be used again.",
+            de "Damit verliert der Gutschein endgültig seinen ganzen Wert. Sein Code lässt sich nicht wieder verwenden.";
         history: en "History", de "Verlauf";
         what: en "What", de "Vorgang";
         paid_in_shop: en "Spent in the shop", de "Im Laden eingelöst";

@@ -205,8 +205,8 @@ texts! {
             },
             de { One: "Das unbekannte Buch bleibt auf der Liste.", Other: "Die {copies} unbekannten Bücher bleiben auf der Liste." };
         receive_effect:
-            en "Received copies go on sale straight away.",
-            de "Eingebuchte Exemplare gehen sofort in den Verkauf.";
+            en "Received copies go on sale straight away, or on their on-sale date.",
+            de "Eingebuchte Exemplare gehen sofort in den Verkauf, frühestens aber am Erstverkaufstag.";
         receive_items(items): en "Receive {items}", de "{items} einbuchen";
         received: en "Received:", de "Eingebucht:";
         copies_of(copies, titles):

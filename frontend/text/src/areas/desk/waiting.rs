@@ -99,9 +99,16 @@ texts! {
             en "The whole edition, including pre-ordered copies, if none of it has arrived yet",
             de "Die ganze Auflage samt Vorbestellungen, solange noch nichts davon geliefert ist";
         save_promise: en "Save as promised", de "Als zugesagt speichern";
+        too_late_to_promise:
+            en "Customers have already been told that their copies are here. If they aren’t, count the book instead, and those orders will wait for the next delivery.",
+            de "Kunden haben schon erfahren, dass ihre Exemplare da sind. Fehlen sie, zählen Sie den Titel. Die Bestellungen warten dann auf die nächste Lieferung.";
+        left_to_preorder: en "Left to pre-order", de "Noch vorbestellbar";
+        still_promised:
+            en "The shelf is empty, as expected. The promised copies are still to come.",
+            de "Das Regal ist wie erwartet leer. Die zugesagten Exemplare stehen noch aus.";
         promise_too_small:
-            en "Saved. Customers have ordered more copies than that, so the latest orders are now under “Purchasing”.",
-            de "Gespeichert. Es sind mehr Exemplare vorbestellt. Die jüngsten Bestellungen stehen daher jetzt unter „Einkauf“.";
+            en "Saved. Customers have ordered more copies than that, so the latest orders now lack theirs.",
+            de "Gespeichert. Es sind mehr Exemplare vorbestellt. Den jüngsten Bestellungen fehlen sie daher jetzt.";
         receive_first:
             en "This edition is recorded as still to come. Scan its delivery under “Receive” first.",
             de "Diese Ausgabe gilt als noch nicht geliefert. Scannen Sie zuerst die Lieferung im Wareneingang.";
@@ -109,11 +116,11 @@ texts! {
             en "These copies replace the promised ones, which leaves {free} for sale.",
             de "Diese Exemplare ersetzen die zugesagten. Danach sind {free} im Verkauf.";
         fewer_than_ordered(ordered):
-            en "Customers have pre-ordered {ordered}. Scan the whole delivery, because it replaces the promised copies. If it’s short, the latest orders go on waiting.",
-            de "{ordered} sind vorbestellt. Scannen Sie die ganze Lieferung, denn sie ersetzt die zugesagten Exemplare. Fehlen welche, warten die jüngsten Bestellungen weiter.";
+            en "Customers have pre-ordered {ordered}. Scan every copy that has come, because these replace the promised ones. If there are too few, the latest orders go on waiting.",
+            de "{ordered} sind vorbestellt. Scannen Sie alle eingetroffenen Exemplare, denn sie ersetzen die zugesagten. Fehlen welche, warten die jüngsten Bestellungen weiter.";
         short_delivery(titles):
-            en "Fewer copies have come than customers have pre-ordered: {titles}. If more follow, receive them as usual. Otherwise cancel the missing copies under “Purchasing”.",
-            de "Es sind weniger Exemplare gekommen als vorbestellt: {titles}. Folgen weitere, buchen Sie sie wie gewohnt. Sonst stornieren Sie die fehlenden Exemplare unter „Einkauf“.";
+            en "Fewer copies have come than customers have pre-ordered: {titles}. If more follow, receive them as usual. Otherwise cancel the missing copies in the orders under “Awaiting stock”.",
+            de "Es sind weniger Exemplare gekommen als vorbestellt: {titles}. Folgen weitere, buchen Sie sie wie gewohnt. Sonst stornieren Sie die fehlenden Exemplare in den wartenden Bestellungen.";
         all_promised(copies, title):
             en "The promised edition: {copies} × {title}",
             de "Die zugesagte Ausgabe: {copies} × {title}";
