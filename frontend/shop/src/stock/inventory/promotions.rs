@@ -32,7 +32,7 @@ impl Inventory {
                 if is_new || repeat_at.is_some_and(|at| at <= Instant::now()) {
                     match self.catalogs.limit_sales(limit).await {
                         Ok(_) => {
-                            (applied, repeat_at) = (Some(limit), is_new.then(|| Instant::now() + REPETITION_DELAY))
+                            (applied, repeat_at) = (Some(limit), is_new.then(|| Instant::now() + REPETITION_DELAY));
                         }
                         Err(error) => tracing::debug!(%error, "can't limit the discounts of running sales; will retry"),
                     }
