@@ -4,6 +4,7 @@ use crate::out::{say, warn};
 use crate::shop::{Shop, failed, failed_at};
 use actix_web::web::Bytes;
 use cluster::{Roster, Tier};
+use domain::till::MAX_FILE_BYTES;
 use serde::Deserialize;
 use serve::CallError;
 use serve::command_line::Fatal;
@@ -14,7 +15,8 @@ use std::time::Duration;
 const PATH: &str = "/api/v1/desk/till-sales";
 /// A preview reads the whole file in one request.
 const TIMEOUT: Duration = Duration::from_mins(10);
-const COLUMNS: [&str; 9] = ["receipt", "date", "time", "barcode", "sku", "name", "quantity", "price", "total"];
+const COLUMNS: [&str; 11] =
+    ["receipt", "date", "time", "barcode", "sku", "name", "quantity", "price", "total", "discount", "tax"];
 
 #[derive(clap::Args)]
 pub(crate) struct TillImportArgs {
@@ -26,14 +28,24 @@ pub(crate) struct TillImportArgs {
     /// Leave out earlier sales, in later files too, such as 2026-11-02T09:00. The first import needs this
     #[arg(long, value_name = "TIME")]
     from: Option<String>,
-    /// Name the columns of a till other than Square, once: receipt=Bon,date=Datum,barcode=EAN,quantity=Menge,price=Preis
+    /// Name the columns of a till that isn't recognised, once: receipt=Bon,date=Datum,barcode=EAN,quantity=Menge,price=Preis
     ///
-    /// The others are time, name, sku (instead of barcode or as well) and total (instead of price).
+    /// The others are time, name, sku (instead of barcode or as well), total (instead of price), and a discount or tax that the
+    /// amount lacks.
     #[arg(long, value_name = "COLUMNS", value_delimiter = ',', value_parser = parse_column)]
     map: Vec<(String, String)>,
     /// How to read a date such as 04/01/2027
     #[arg(long, value_parser = ["day-first", "month-first"])]
     dates: Option<String>,
+    /// The values of a status or type whose rows are sales, such as Layby. Later files are read in the same way
+    #[arg(long, value_name = "VALUES")]
+    count: Option<String>,
+    /// The values whose rows are left out
+    #[arg(long, value_name = "VALUES")]
+    skip: Option<String>,
+    /// The values whose rows are returns
+    #[arg(long, value_name = "VALUES")]
+    returns: Option<String>,
 }
 
 fn parse_column(text: &str) -> Result<(String, String), String> {
@@ -54,6 +66,10 @@ struct Part {
     early: u64,
     bad: usize,
     bad_rows: Vec<BadRow>,
+    #[serde(default)]
+    unread_columns: Vec<String>,
+    #[serde(default)]
+    left_out: Vec<String>,
     needs_from: bool,
     next: Option<String>,
 }
@@ -73,6 +89,12 @@ struct BadRow {
 
 pub(crate) async fn import(shop: &Shop, arguments: &TillImportArgs) -> Result<ExitCode, Fatal> {
     let file = Bytes::from(std::fs::read(&arguments.file).map_err(failed_at(&arguments.file))?);
+    if file.len() > MAX_FILE_BYTES {
+        return Err(failed(format!(
+            "the file is larger than {} MB. Export a shorter period",
+            MAX_FILE_BYTES / 1_000_000
+        )));
+    }
     let roster = shop.roster()?;
     let mut all = send(shop, &roster, &arguments.path(None), &file).await?;
     while let Some(cursor) = all.next.take() {
@@ -89,6 +111,9 @@ impl TillImportArgs {
             ("preview", self.check.then_some("true")),
             ("from", self.from.as_deref()),
             ("dates", self.dates.as_deref()),
+            ("count", self.count.as_deref()),
+            ("skip", self.skip.as_deref()),
+            ("returns", self.returns.as_deref()),
             ("cursor", cursor),
         ];
         let mut query = form_urlencoded::Serializer::new(String::new());
@@ -110,6 +135,7 @@ async fn send(shop: &Shop, roster: &Roster, path: &str, file: &Bytes) -> Result<
                 let option = match problem.field.as_deref() {
                     Some("receipt") => " Use --map.",
                     Some("from") => " Use --from.",
+                    Some("count") => " Use --count, --skip or --returns.",
                     Some("dates") => " Use --dates.",
                     _ => "",
                 };
@@ -137,6 +163,10 @@ impl Part {
     fn print(&self, is_check: bool) {
         for Question { receipt, article, reason } in &self.questions {
             say(format_args!("{article}, receipt {receipt}: {reason}"));
+        }
+        self.left_out.iter().for_each(say);
+        if !self.unread_columns.is_empty() {
+            say(format_args!("These columns aren't read: {}.", self.unread_columns.join(", ")));
         }
         for BadRow { row, reason } in &self.bad_rows {
             warn(format_args!("Row {row} is left out. {reason}"));

@@ -8,7 +8,7 @@
 use domain::Cover;
 use domain::message::CoverError;
 use reqwest::ClientBuilder;
-use reqwest::header::{ACCEPT, LOCATION};
+use reqwest::header::{ACCEPT, LOCATION, RETRY_AFTER};
 use reqwest::redirect::Policy;
 use std::error::Error;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -19,6 +19,9 @@ use tokio::net::lookup_host;
 use url::{Host, Url};
 
 const MAX_REDIRECTS: usize = 3;
+/// The shortest pause after a status 429, and the longest time that all pauses for one cover may take.
+const FIRST_PAUSE: Duration = Duration::from_secs(1);
+const MAX_WAIT: Duration = Duration::from_secs(70);
 /// Maximum time for one request, up to the last byte of its response.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -91,11 +94,21 @@ async fn download(
     mut url: Url,
     send: impl AsyncFn(Url, IpAddr) -> Result<Response, String>,
 ) -> Result<Vec<u8>, String> {
-    for _ in 0..=MAX_REDIRECTS {
+    let (mut redirects, mut waited) = (0, Duration::ZERO);
+    while redirects <= MAX_REDIRECTS {
         let address = public_address(&url).await?;
-        match send(url, address).await? {
+        match send(url.clone(), address).await? {
             Response::Bytes(bytes) => return Ok(bytes),
-            Response::Redirect(next) => url = allowed(next)?,
+            Response::Redirect(next) => (url, redirects) = (allowed(next)?, redirects + 1),
+            Response::TooMany(asked) => {
+                // Without a time from the server, each pause is as long as all earlier ones.
+                let pause = asked.unwrap_or(waited).max(FIRST_PAUSE);
+                waited = waited.saturating_add(pause);
+                if waited > MAX_WAIT {
+                    return Err("the server has had too many requests (429); try again later".into());
+                }
+                tokio::time::sleep(pause).await;
+            }
         }
     }
     Err("too many redirects".into())
@@ -124,6 +137,8 @@ async fn public_address(url: &Url) -> Result<IpAddr, String> {
 enum Response {
     Bytes(Vec<u8>),
     Redirect(Url),
+    /// Status 429, with the time that the server asks to wait.
+    TooMany(Option<Duration>),
 }
 
 async fn request_by_https(url: Url, address: IpAddr) -> Result<Response, String> {
@@ -152,6 +167,11 @@ async fn request(client: ClientBuilder, url: &Url, address: IpAddr, timeout: Dur
         (301 | 302 | 303 | 307 | 308, Some(location)) if !location.is_empty() => {
             let next = url.join(&String::from_utf8_lossy(location.as_bytes()));
             next.map(Response::Redirect).map_err(|error| error.to_string())
+        }
+        (429, _) => {
+            let seconds =
+                response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.trim().parse().ok());
+            Ok(Response::TooMany(seconds.map(Duration::from_secs)))
         }
         (status @ (404 | 410), _) => Err(format!("the picture is no longer at that address ({status})")),
         (status, _) => Err(format!("the server responded with status {status}")),
@@ -290,6 +310,23 @@ mod tests {
             };
             assert_eq!(download(start.clone(), send).await, expected.map_err(String::from), "{location}");
             assert_eq!(requests.get(), expected_requests, "{location}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_busy_server_is_asked_again_after_its_pause() {
+        for (pause, refusals, expected) in [(None, 1, Ok(2)), (Some(3600), 1, Err(1))] {
+            let requests = Cell::new(0);
+            let send = async |_, _| {
+                let is_busy = requests.replace(requests.get() + 1) < refusals;
+                Ok(if is_busy {
+                    Response::TooMany(pause.map(Duration::from_secs))
+                } else {
+                    Response::Bytes(Vec::new())
+                })
+            };
+            let result = download("https://93.184.215.14/a.jpg".parse().expect("an address"), send).await;
+            assert_eq!(result.map(|_| requests.get()).map_err(|_| requests.get()), expected);
         }
     }
 

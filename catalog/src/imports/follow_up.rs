@@ -14,8 +14,9 @@ use wire::import::{CoverProgress, CoverResult, MAX_LISTED, MAX_TAGGED, MissingCo
 pub(super) const MAX_COVERS: u64 = 50_000;
 /// Covers that the command gets at a time.
 const PORTION: usize = 8;
-/// A command that has been silent for this time has ended. A cover with three redirects can take 100 seconds.
-const SILENCE: Duration = Duration::from_mins(2);
+/// A command that has been silent for this time has ended. A cover with three redirects can take 100 seconds, and
+/// a busy server 70 more.
+const SILENCE: Duration = Duration::from_mins(3);
 
 /// Whether a file names a cover by a web address, and not as another file.
 pub(crate) fn is_address(source: &str) -> bool {

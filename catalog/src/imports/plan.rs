@@ -9,7 +9,9 @@ use super::tally::{Effect, Effects};
 use super::undo::ChangeLog;
 use super::{BATCH, CheckedFile, Stopped};
 use book_files::{FiledBook, is_grade};
+use domain::Format;
 use domain::message::ImportError;
+use domain::promotion::Promotion;
 use domain::tax::TaxClass;
 use domain::{Condition, IdempotencyKey, ItemId, ItemState};
 use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
@@ -54,7 +56,9 @@ struct ResolvedFields {
     units: Option<u64>,
     /// Which of the [`droppable_texts`] the row keeps.
     has_texts: [bool; 11],
+    format: Option<Format>,
     has_on_sale: bool,
+    has_sale: bool,
     clears_publisher: bool,
 }
 
@@ -83,7 +87,9 @@ impl ResolvedFields {
             tax_class: book.fields.tax_class.clone(),
             units: book.units,
             has_texts: droppable_texts(&mut book.fields).map(|text| text.is_some()),
+            format: book.fields.format,
             has_on_sale: book.fields.on_sale.is_some(),
+            has_sale: book.fields.sale.is_some(),
             clears_publisher: book.fields.publisher.as_deref() == Some(""),
         }
     }
@@ -97,7 +103,9 @@ impl ResolvedFields {
         for (text, is_kept) in droppable_texts(fields).into_iter().zip(self.has_texts) {
             text.take_if(|_| !is_kept);
         }
+        fields.format = self.format;
         fields.on_sale.take_if(|_| !self.has_on_sale);
+        fields.sale.take_if(|_| !self.has_sale);
         if self.clears_publisher {
             fields.publisher = Some(String::new());
         }
@@ -117,6 +125,13 @@ fn keep_texts(book: &mut FiledBook, stored: Option<&ItemState>) {
     row.description.take_if(|_| book.has_only_attributes && !stored.description.value.is_empty());
     let stored_note = &stored.condition_note.value;
     row.condition_note.take_if(|note| is_grade(note) && !stored_note.is_empty() && !is_grade(stored_note));
+}
+
+/// A stored promotion also knows the prices before it, so a row with the same one leaves it alone.
+fn keep_sale(book: &mut FiledBook, stored: Option<&ItemState>, now_ms: u64) {
+    let terms = |sale: Promotion| (sale.price, sale.from_ms.filter(|from_ms| now_ms < *from_ms), sale.until_ms);
+    let stored = stored.and_then(|stored| stored.sale.value).map(terms);
+    book.fields.sale.take_if(|sale| stored.is_some() && sale.map(terms) == stored);
 }
 
 /// Keeps a file that is saved again during its import from giving one book the row of another.
@@ -236,6 +251,7 @@ impl Pass<'_> {
         let mut found: Vec<_> = books.iter().map(|book| matches.match_book(book)).collect();
         for (book, found) in books.iter_mut().zip(&found) {
             keep_texts(book, matches.state(found));
+            keep_sale(book, matches.state(found), self.file.reading.now_ms);
         }
         for (book, found) in books.iter().zip(&found) {
             if matches.is_far_above_new(&book.fields, matches.state(found), &books) {
@@ -302,6 +318,9 @@ impl Pass<'_> {
         if let (true, Some(stored), Some(rates)) = (book.has_tax_rate, stored, &self.file.reading.tax_rates) {
             book.fields.tax_class.take_if(|class| rates.get(class) == rates.get(&stored.tax_class.value));
         }
+        // Another shop may tax a mug like a book, but staff have said what it is.
+        let is_goods = book.id.is_none() && stored.is_some_and(|stored| stored.format.value == Some(Format::Other));
+        book.fields.tax_class.take_if(|class| is_goods && class.is_books() && self.file.export.is_some());
     }
 
     async fn add(

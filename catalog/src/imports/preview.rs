@@ -188,6 +188,7 @@ impl PreviewBuilder {
             Question::AuthorColumn(_)
             | Question::MissingQuantities(_)
             | Question::ZeroPrices(_)
+            | Question::WithoutIsbn(_)
             | Question::Promotions(_) => false,
             Question::PriceColumn { .. }
             | Question::Vocabulary { .. }

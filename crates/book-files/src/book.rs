@@ -69,8 +69,8 @@ impl FiledBook {
             archived: None,
             handle: None,
             sale: None,
-            unfixed_price: None,
-            stock_only: None,
+            unfixed_price: state.unfixed_price.value.then_some(true),
+            stock_only: state.stock_only.value.then_some(true),
             promised: None,
             ..Fields::from_state(state)
         };
@@ -102,6 +102,8 @@ impl FiledBook {
             condition_note: None,
             supply: None,
             expected: None,
+            unfixed_price: None,
+            stock_only: None,
             ..self.fields
         };
         Self { id: None, former_sku: None, units: None, availability, fields, ..self }

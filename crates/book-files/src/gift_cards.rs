@@ -1,5 +1,7 @@
 //! Reads a list of gift cards from another system: their codes, what is left on them, and when they expire.
 
+use crate::PlainTable;
+use crate::plain_table::is_negation;
 use crate::till_file::{DateEvidence, amount, date_evidence, read_day_cell};
 use crate::values::currency;
 use crate::{ColumnNames, TableRow};
@@ -8,10 +10,10 @@ use domain::gift_card::CardCode;
 use domain::money::smallest_coin;
 use std::collections::BTreeMap;
 
-/// The code, the balance, the last day, whether the card is active, when it was disabled, and the currency.
+/// The code, the balance, the last day and the currency.
 ///
-/// A column for the value at issue, such as `Amount`, is not taken for the balance. Umlauts are missing from these names.
-pub const COLUMNS: ColumnNames<6> = [
+/// A column for the value at issue, such as `Amount`, is not taken for the balance.
+pub const COLUMNS: ColumnNames<4> = [
     &[
         "code",
         "giftcardcode",
@@ -36,17 +38,13 @@ pub const COLUMNS: ColumnNames<6> = [
         "expirationdate",
         "expiredate",
         "validuntil",
-        "gltigbis",
+        "gultigbis",
         "gueltigbis",
         "ablaufdatum",
     ],
-    &["enabled", "active", "isactive", "status", "state", "aktiv"],
-    &["disabledat", "deactivatedat"],
-    &["currency", "whrung", "waehrung"],
+    &["currency", "wahrung", "waehrung"],
 ];
-const ACTIVE: [&str; 14] =
-    ["", "1", "true", "yes", "on", "active", "enabled", "valid", "publish", "ja", "wahr", "aktiv", "gültig", "offen"];
-const NO_EXPIRY: [&str; 8] = ["", "-", "0", "never", "none", "null", "nie", "unbefristet"];
+const NO_EXPIRY: [&str; 7] = ["", "-", "0", "n/a", "unlimited", "unbefristet", "0000-00-00"];
 /// A spreadsheet keeps so many digits of a number, and writes zeros for the others.
 const EXACT_DIGITS: usize = 15;
 
@@ -67,7 +65,6 @@ pub enum CardFault {
     RoundedCode,
     Balance,
     Expiry,
-    Inactive,
     /// Another row has the same code, and says something else about it.
     Repeated,
 }
@@ -81,7 +78,13 @@ pub struct CardList {
     pub faults: Vec<(u64, CardFault)>,
 }
 
-pub fn read(rows: &[TableRow<6>], shop_currency: &str) -> CardList {
+/// The places of the [`COLUMNS`]. A last day is found under any name, because a card must not outlive it.
+pub fn places(table: &PlainTable, today: Date) -> [Option<usize>; 4] {
+    let [code, balance, last_day, currency] = table.places(COLUMNS);
+    [code, balance, last_day.or_else(|| table.last_day_column(today)), currency]
+}
+
+pub fn read(rows: &[TableRow<4>], shop_currency: &str) -> CardList {
     let dates: Vec<String> = rows.iter().map(|row| row.cells[2].clone()).collect();
     let evidence = date_evidence(&dates);
     let mut list = CardList::default();
@@ -106,18 +109,15 @@ pub fn read(rows: &[TableRow<6>], shop_currency: &str) -> CardList {
     list
 }
 
-fn read_row(row: &TableRow<6>, evidence: &DateEvidence, shop_currency: &str) -> Result<ListedCard, CardFault> {
-    let [code, balance, expiry, state, disabled, currency] = &row.cells;
+fn read_row(row: &TableRow<4>, evidence: &DateEvidence, shop_currency: &str) -> Result<ListedCard, CardFault> {
+    let [code, balance, expiry, currency] = &row.cells;
     let code = read_code(code, row.are_numbers[0])?;
     let has_currency = currency.is_empty() || currency::may_be(currency, shop_currency);
     let cents = match amount(balance, shop_currency) {
         Ok((false, cents)) if has_currency && cents.is_multiple_of(smallest_coin(shop_currency)) => cents,
         Ok(_) | Err(_) => return Err(CardFault::Balance),
     };
-    if cents > 0 && (!disabled.is_empty() || !ACTIVE.contains(&state.to_lowercase().as_str())) {
-        return Err(CardFault::Inactive);
-    }
-    let has_expiry = !NO_EXPIRY.contains(&expiry.to_lowercase().as_str());
+    let has_expiry = !NO_EXPIRY.contains(&expiry.to_lowercase().as_str()) && !is_negation(expiry);
     let last_day = has_expiry.then(|| read_day_cell(expiry, evidence).ok_or(CardFault::Expiry)).transpose()?;
     Ok(ListedCard { line: row.line, code, cents, last_day })
 }
@@ -137,15 +137,35 @@ fn read_code(cell: &str, is_number: bool) -> Result<CardCode, CardFault> {
 
 #[cfg(test)]
 mod tests {
-    use super::{COLUMNS, CardFault, read};
-    use crate::read_table;
+    use super::*;
+    use crate::plain_table::Subject;
+
+    fn read_file(file: &str) -> CardList {
+        let today = domain::calendar::parse_day("2027-01-04").expect("a day");
+        let table = PlainTable::with_columns(file.as_bytes(), COLUMNS, 100).expect("a table");
+        let places = places(&table, today);
+        read(&table.rows(places, &table.row_filter(Subject::Cards, &places, today)), "€")
+    }
+
+    #[test]
+    fn a_last_day_is_found_under_any_name() {
+        for (name, cell, expected) in [
+            ("Valid to", "2024-12-31", Some("2024-12-31")),
+            ("Voimassa", "31.12.2029", Some("2029-12-31")),
+            ("Created", "2024-12-31", None),
+            ("Expires", "No expiry", None),
+        ] {
+            let list = read_file(&format!("Code,Balance,{name}\nABCD-EFGH-JKMN-0001,5,{cell}\n"));
+            assert_eq!(list.cards[0].last_day.map(|day| day.to_string()).as_deref(), expected, "{name}");
+        }
+    }
 
     #[test]
     fn only_clear_rows_become_cards() {
         let file = "Gutscheincode;Wert;Guthaben;Gültig bis;Status\n\
             abcd-efgh-jkmn-0001;50;12,50 €;31.12.2028;aktiv\n\
             ABCD EFGH JKMN 0001;50;12,5;2028-12-31;\n\
-            ABCD-EFGH-JKMN-0002;50;0;;eingelöst\n\
+            ABCD-EFGH-JKMN-0002;50;0;;\n\
             •••• •••• •••• 0003;50;5;;\n\
             7,78332E+15;50;5;;\n\
             ABCD-EFGH-JKMN-0005;50;$5;;\n\
@@ -155,7 +175,7 @@ mod tests {
             ABCD-EFGH-JKMN-0009;50;5;;\n\
             ABCD-EFGH-JKMN-OOO9;50;6;;\n\
             7783320000000010;50;-5;nie;\n";
-        let list = read(&read_table(file.as_bytes(), COLUMNS, 100).expect("a table"), "€");
+        let list = read_file(file);
         let cards =
             list.cards.iter().map(|card| (card.code.reveal(), card.cents, card.last_day.map(|day| day.to_string())));
         assert_eq!(cards.collect::<Vec<_>>(), [("ABCD-EFGH-JKMN-0001".into(), 1250, Some("2028-12-31".into()))]);
@@ -166,7 +186,6 @@ mod tests {
             (7, CardFault::Balance),
             (8, CardFault::Balance),
             (9, CardFault::Expiry),
-            (10, CardFault::Inactive),
             (11, CardFault::Repeated),
             (12, CardFault::Repeated),
             (13, CardFault::Balance),

@@ -1,7 +1,7 @@
 //! Reads and writes files of books, CSV, Excel and ONIX, book by book. Each error names its position.
 //!
 //! [`open`] returns the [`Books`] of a file: `source` unpacks and decodes it, `table` and `onix` read its books, and `values` their
-//! fields. [`ExportWriter`] writes a shop's books for spreadsheets, and [`Writer`] those of a [`BookGenerator`]. [`read_table`]
+//! fields. [`ExportWriter`] writes a shop's books for spreadsheets, and [`Writer`] those of a [`BookGenerator`]. [`plain_table`]
 //! reads tables that are not about books, and [`till_file`] those of a till. This crate knows no store, server or tier.
 
 #![expect(clippy::result_large_err, reason = "a message is smaller than the book in whose place it is returned")]
@@ -20,7 +20,7 @@ mod markup;
 mod onix;
 mod options;
 mod pictures;
-mod plain_table;
+pub mod plain_table;
 mod reader;
 mod source;
 mod table;
@@ -38,7 +38,7 @@ pub use generated::{BookGenerator, MAX_GENERATED};
 pub use identifiers::Repeated;
 pub use options::{EarlierColumns, ReadOptions, check_settings, country, day_of};
 pub use pictures::Pictures;
-pub use plain_table::{ColumnNames, TableError, TableRow, read_table};
+pub use plain_table::{ColumnNames, PlainTable, TableError, TableRow};
 pub use reader::{Books, columns, open};
 pub use source::encoding;
 pub use table::{ExportOptions, ExportWriter, Mapping, is_system_number};

@@ -2,8 +2,10 @@
 
 use crate::bad_row::io_message;
 use crate::{FiledBook, source};
+use domain::csv::Dialect;
 use domain::message::{FileError, Message};
 use domain::{Cover, Isbn};
+use std::collections::BTreeMap;
 use std::collections::{BTreeSet, HashMap};
 use std::fs::File;
 use std::io::Read;
@@ -24,6 +26,16 @@ pub struct Pictures {
 
 pub(crate) fn is_picture(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, extension)| EXTENSIONS.contains(&extension.to_lowercase().as_str()))
+}
+
+/// Returns a file of books for an archive that has only pictures; `None` if it has another file, or none is named after an ISBN.
+pub(crate) fn list_of_covers(names: &[String]) -> Option<String> {
+    let files = || names.iter().filter(|name| !name.ends_with('/') && !source::is_hidden(name));
+    let isbn = |name: &String| path_ends(&key(name)).last()?.rsplit_once('.')?.0.parse::<Isbn>().ok();
+    let covers: BTreeMap<String, &String> = files().filter_map(|name| Some((isbn(name)?.to_string(), name))).collect();
+    let rows = covers.iter().map(|(isbn, name)| Dialect::Comma.row([isbn, name]));
+    let is_covers = !covers.is_empty() && files().all(|name| is_picture(name));
+    is_covers.then(|| std::iter::once(Dialect::Comma.row(["isbn", "cover"])).chain(rows).collect())
 }
 
 /// A path in the form in which it is compared. macOS stores accents apart from their letters.

@@ -1,23 +1,44 @@
-//! Reads a few named columns of any table that a spreadsheet or another service has saved, such as tracking numbers or tax rates.
+//! Reads a table that another system has exported, and that is not a list of books: sales, gift cards, parcels or tax rates.
+//!
+//! Every such upload takes the same way. [`PlainTable`] finds the header, and the caller says which columns it reads. A [`RowFilter`]
+//! then looks at all the others, because one of them may say that a row is void.
+
+mod row_filter;
+mod vocabulary;
+
+pub(crate) use row_filter::FilterOptions;
+pub use row_filter::{CellValue, ColumnValue, Meaning, RowAnswers, RowFilter, RowQuestion, RowVerdict, Subject};
+pub(crate) use vocabulary::{is_negation, truth, words};
 
 use crate::bad_row::io_message;
-use crate::source::{Content, Rating, Row, Source, Text, Workbook};
+use crate::source::{Content, Rating, Row, Source, Text};
 use crate::table::delimited::Delimited;
 use crate::table::header::{DELIMITERS, MAX_ROWS as HEAD_ROWS};
+use domain::calendar::Date;
 use domain::csv::unguarded;
-use domain::message::{Message, Position};
+use domain::fold::folded;
+use domain::message::{FileError, Message, Position};
 use std::io::Read as _;
 use std::sync::Arc;
 
-/// Maximum bytes of a text after unpacking.
-const MAX_TEXT_BYTES: u64 = 32 << 20;
+/// Maximum megabytes of a text after unpacking.
+pub const MAX_TEXT_MEGABYTES: usize = 32;
 /// The columns that a table must have, counted from the first.
 const REQUIRED_COLUMNS: usize = 2;
 
-/// The names that each column may have, in lower case and without spaces or signs. An earlier name wins over a later one.
+/// The names that each column may have, in lower case and without accents, spaces or signs. An earlier name wins over a later one.
+/// A name that ends with a star is a beginning.
 pub type ColumnNames<const N: usize> = [&'static [&'static str]; N];
 
-/// A row that is not blank.
+/// The cells of a file, before their meaning is known.
+#[derive(Debug)]
+pub struct PlainTable {
+    pub(crate) header: Vec<String>,
+    /// The rows below the header that are not blank.
+    pub(crate) rows: Vec<Row>,
+}
+
+/// A row that counts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableRow<const N: usize> {
     /// The number that an editor or a spreadsheet shows for it.
@@ -31,123 +52,157 @@ pub struct TableRow<const N: usize> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TableError {
     Unreadable(Message),
-    /// None of the first rows names the first two columns.
+    /// None of the first rows can be the header.
     NoHeader,
-    TooLong,
+    /// It has more than this many rows.
+    TooLong(usize),
+    /// It has more than [`MAX_TEXT_MEGABYTES`].
+    TooLarge,
 }
 
-/// Returns the rows below the header.
-pub fn read_table<const N: usize>(
-    file: &[u8],
-    names: ColumnNames<N>,
-    max_rows: usize,
-) -> Result<Vec<TableRow<N>>, TableError> {
-    match Source::Memory(file.into()).open(None, &Arc::default()).map_err(TableError::Unreadable)? {
-        Content::Text(text) => read_text(text, names, max_rows),
-        Content::Workbook(workbook) => read_workbook(workbook, names, max_rows),
+impl PlainTable {
+    /// Reads a table whose header has the first two of these columns.
+    pub fn with_columns<const N: usize>(
+        file: &[u8],
+        names: ColumnNames<N>,
+        max_rows: usize,
+    ) -> Result<Self, TableError> {
+        Self::read(file, max_rows, move |row| {
+            names.iter().take(REQUIRED_COLUMNS).all(|names| position(row, names).is_some()).then_some((0, 0))
+        })
+    }
+
+    /// `rate` says how likely a row is the header; `None` if it can't be.
+    pub(crate) fn read(
+        file: &[u8],
+        max_rows: usize,
+        rate: impl Fn(&[String]) -> Option<(usize, usize)> + Copy + Send + 'static,
+    ) -> Result<Self, TableError> {
+        let rows = match Source::Memory(file.into()).open(None, &Arc::default()).map_err(TableError::Unreadable)? {
+            Content::Text(text) => {
+                let bytes = whole_text(text)?;
+                let best_rating = |delimiter: &u8| {
+                    let mut rows = Delimited::new(bytes.as_slice(), *delimiter);
+                    std::iter::from_fn(|| rows.next().ok().flatten()).take(HEAD_ROWS).map(|row| rate(&row.cells)).max()
+                };
+                // Reversed, so that the first of equal ones wins.
+                let delimiter = DELIMITERS.into_iter().rev().max_by_key(best_rating).unwrap_or(b',');
+                let mut rows = Delimited::new(bytes.as_slice(), delimiter);
+                let next = || rows.next().map_err(|broken| Message::at(&Position::Line(broken.line), broken.reason));
+                filled_rows(next, max_rows)?
+            }
+            Content::Workbook(workbook) => {
+                let has_header = move |rows: &[Row]| rows.iter().any(|row| rate(&row.cells).is_some());
+                let rate_sheet =
+                    move |rows: &[Row]| if has_header(rows) { Rating::Clear } else { Rating::Unclear(0, 0) };
+                let mut sheet = workbook.sheet(HEAD_ROWS, rate_sheet);
+                filled_rows(|| sheet.next(), max_rows)?
+            }
+        };
+        let ratings =
+            rows.iter().take(HEAD_ROWS).enumerate().filter_map(|(place, row)| Some((place, rate(&row.cells)?)));
+        let (place, _) = ratings.rev().max_by_key(|(_, rating)| *rating).ok_or(TableError::NoHeader)?;
+        let table = Self { header: names(&rows[place]), rows: rows.into_iter().skip(place + 1).collect() };
+        if table.data_rows().count() > max_rows { Err(TableError::TooLong(max_rows)) } else { Ok(table) }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.data_rows().next().is_none()
+    }
+
+    /// Whether a row repeats the header, as in files that were pasted together.
+    pub(crate) fn is_header(&self, row: &Row) -> bool {
+        row.cells.len() == self.header.len() && row.cells.iter().map(|cell| name(cell)).eq(&self.header)
+    }
+
+    /// The rows with their places.
+    pub(crate) fn data_rows(&self) -> impl Iterator<Item = (usize, &Row)> {
+        self.rows.iter().enumerate().filter(|(_, row)| !self.is_header(row))
+    }
+
+    pub(crate) fn column(&self, place: usize) -> impl Iterator<Item = String> {
+        self.data_rows().filter_map(move |(_, row)| row.cells.get(place)).map(|cell| plain(cell))
+    }
+
+    /// The place of each of these columns.
+    pub fn places<const N: usize>(&self, names: ColumnNames<N>) -> [Option<usize>; N] {
+        names.map(|names| position(&self.header, names))
+    }
+
+    /// Looks at the columns that are not read.
+    pub fn row_filter(&self, subject: Subject, places: &[Option<usize>], today: Date) -> RowFilter {
+        RowFilter::new(self, &FilterOptions::new(subject, places.iter().flatten().copied().collect(), today))
+    }
+
+    /// Returns these columns of the rows that count.
+    pub fn rows<const N: usize>(&self, places: [Option<usize>; N], filter: &RowFilter) -> Vec<TableRow<N>> {
+        let read = |(_, row): (usize, &Row)| TableRow {
+            line: row.line,
+            cells: places.map(|place| cell(row, place)),
+            are_numbers: places.map(|place| place.is_some_and(|place| row.numbers.contains(&place))),
+        };
+        self.data_rows().filter(|(place, _)| filter.verdict(*place) == RowVerdict::Counts).map(read).collect()
     }
 }
 
-fn read_text<const N: usize>(
-    text: Text,
-    names: ColumnNames<N>,
-    max_rows: usize,
-) -> Result<Vec<TableRow<N>>, TableError> {
-    let bytes = whole_text(text)?;
-    let read_with = |delimiter| {
-        let mut rows = Delimited::new(bytes.as_slice(), delimiter);
-        let next_row = || rows.next().map_err(|broken| Message::at(&Position::Line(broken.line), broken.reason));
-        read_rows(next_row, names, max_rows)
-    };
-    let mut results = DELIMITERS.into_iter().map(read_with);
-    results.find(|result| *result != Err(TableError::NoHeader)).unwrap_or(Err(TableError::NoHeader))
-}
-
-pub(crate) fn whole_text(text: Text) -> Result<Vec<u8>, TableError> {
+fn whole_text(text: Text) -> Result<Vec<u8>, TableError> {
+    let max_bytes = MAX_TEXT_MEGABYTES * 1_000_000;
     let mut bytes = Vec::new();
-    let length =
-        text.take(MAX_TEXT_BYTES).read_to_end(&mut bytes).map_err(|error| TableError::Unreadable(io_message(error)))?;
-    if length as u64 == MAX_TEXT_BYTES { Err(TableError::TooLong) } else { Ok(bytes) }
+    text.take(max_bytes as u64 + 1)
+        .read_to_end(&mut bytes)
+        .map_err(|error| TableError::Unreadable(io_message(error)))?;
+    match bytes.len() {
+        length if length > max_bytes => Err(TableError::TooLarge),
+        _ if bytes.contains(&0) => Err(TableError::Unreadable(FileError::NoText.into())),
+        _ => Ok(bytes),
+    }
 }
 
-fn read_workbook<const N: usize>(
-    workbook: Workbook,
-    names: ColumnNames<N>,
+/// Stops as soon as the file is known to be too long.
+fn filled_rows(
+    mut next: impl FnMut() -> Result<Option<Row>, Message>,
     max_rows: usize,
-) -> Result<Vec<TableRow<N>>, TableError> {
-    let rate = move |rows: &[Row]| {
-        if rows.iter().any(|row| find_columns(row, names).is_some()) { Rating::Clear } else { Rating::Unclear(0, 0) }
-    };
-    let mut sheet = workbook.sheet(HEAD_ROWS, rate);
-    read_rows(|| sheet.next(), names, max_rows)
-}
-
-fn read_rows<const N: usize>(
-    mut next_row: impl FnMut() -> Result<Option<Row>, Message>,
-    names: ColumnNames<N>,
-    max_rows: usize,
-) -> Result<Vec<TableRow<N>>, TableError> {
-    let mut head = std::iter::from_fn(|| next_row().ok().flatten()).take(HEAD_ROWS);
-    let columns = head.find_map(|row| find_columns(&row, names)).ok_or(TableError::NoHeader)?;
+) -> Result<Vec<Row>, TableError> {
     let mut rows = Vec::new();
-    while let Some(row) = next_row().map_err(TableError::Unreadable)? {
-        // Files that were pasted together repeat the header.
-        if row.cells.iter().all(|cell| cell.trim().is_empty()) || find_columns(&row, names) == Some(columns) {
-            continue;
+    while let Some(row) = next().map_err(TableError::Unreadable)? {
+        if rows.len() > max_rows + HEAD_ROWS {
+            return Err(TableError::TooLong(max_rows));
         }
-        if rows.len() == max_rows {
-            return Err(TableError::TooLong);
+        if row.cells.iter().any(|cell| !cell.trim().is_empty()) {
+            rows.push(row);
         }
-        rows.push(TableRow {
-            line: row.line,
-            cells: columns
-                .map(|column| column.and_then(|at| row.cells.get(at)).map(|cell| plain(cell)).unwrap_or_default()),
-            are_numbers: columns.map(|column| column.is_some_and(|at| row.numbers.contains(&at))),
-        });
     }
     Ok(rows)
 }
 
-/// Returns the position of each column, if this row is the header.
-fn find_columns<const N: usize>(row: &Row, names: ColumnNames<N>) -> Option<[Option<usize>; N]> {
-    let position = |names: &[&str]| position(&row.cells, names);
-    names.iter().take(REQUIRED_COLUMNS).all(|names| position(names).is_some()).then(|| names.map(position))
+fn names(row: &Row) -> Vec<String> {
+    row.cells.iter().map(|cell| name(cell).to_owned()).collect()
+}
+
+/// Files that were pasted together have a byte order mark before each header.
+fn name(cell: &str) -> &str {
+    cell.trim_start_matches('\u{feff}').trim()
 }
 
 /// Returns the place of the first of these names that a header has.
 pub(crate) fn position(header: &[String], names: &[&str]) -> Option<usize> {
-    let has_name = |cell: &String, name: &str| {
-        cell.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| byte.to_ascii_lowercase()).eq(name.bytes())
-    };
-    names.iter().find_map(|name| header.iter().position(|cell| has_name(cell, name)))
+    let key = |cell: &String| folded(cell).replace(|letter: char| !letter.is_ascii_alphanumeric(), "");
+    let keys: Vec<String> = header.iter().map(key).collect();
+    let fits = |key: &String, name: &str| name.strip_suffix('*').map_or(key == name, |start| key.starts_with(start));
+    names.iter().find_map(|name| keys.iter().position(|key| fits(key, name)))
+}
+
+/// The text of a row in a column; empty if there is no such column.
+pub(crate) fn cell(row: &Row, place: Option<usize>) -> String {
+    place.and_then(|place| row.cells.get(place)).map(|cell| plain(cell)).unwrap_or_default()
 }
 
 /// Removes what keeps a spreadsheet from reading a text as a number: `'0123` and `="0123"`.
-pub(crate) fn plain(cell: &str) -> String {
+fn plain(cell: &str) -> String {
     let cell = unguarded(cell.trim());
     let quoted = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
     quoted.unwrap_or(cell.trim_start_matches('\'')).trim().to_owned()
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn read(file: &[u8]) -> Result<Vec<(u64, String)>, TableError> {
-        let rows = read_table(file, [&["zipcode", "zip"], &["rate"], &["state"]], 2)?;
-        Ok(rows.into_iter().map(|row| (row.line, row.cells.join("|"))).collect())
-    }
-
-    #[test]
-    fn columns_are_found_by_name_below_a_title() {
-        let file =
-            "\u{feff}Rates for 2027\r\nRate;ZIP;Zip Code\r\n5,5;x;'02134\r\n;;\r\nRate;ZIP;Zip Code\r\n6;x;=\"00501\"";
-        assert_eq!(read(file.as_bytes()), Ok(vec![(3, "02134|5,5|".into()), (6, "00501|6|".into())]));
-    }
-
-    #[test]
-    fn a_table_needs_its_header_and_has_a_limit() {
-        assert_eq!(read(b"53703,5.5\n"), Err(TableError::NoHeader));
-        assert_eq!(read(b"zip,rate\n1,1\n2,2\n3,3\n"), Err(TableError::TooLong));
-    }
-}
+mod tests;

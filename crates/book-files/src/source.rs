@@ -144,7 +144,7 @@ impl Source {
     }
 }
 
-/// Opens a zip archive: a workbook, or one packed file beside any number of pictures.
+/// Opens a zip archive: a workbook, one packed file beside any number of pictures, or covers alone.
 fn archive(file: Input) -> Result<Unpacked, Message> {
     let damaged = |error: zip::result::ZipError| Message::from(FileError::ArchiveUnreadable(error.to_string()));
     let mut archive = ZipArchive::new(file).map_err(damaged)?;
@@ -153,6 +153,9 @@ fn archive(file: Input) -> Result<Unpacked, Message> {
     }
     let names: Result<Vec<_>, _> = archive.file_names().map(|name| name.map(Cow::into_owned)).collect();
     let names = names.map_err(damaged)?;
+    if let Some(list) = crate::pictures::list_of_covers(&names) {
+        return Ok(Unpacked::Bytes(Box::new(Cursor::new(list))));
+    }
     let name = only_file(names.iter().map(String::as_str))?.to_owned();
     if archive.by_name(&name).map_err(damaged)?.encrypted() {
         return Err(FileError::ArchiveEncrypted.into());

@@ -31,7 +31,6 @@ use super::values::{self, DateOrder};
 use super::{BadRow, FiledBook, Found, Position, ReadOptions};
 use crate::availability::without_offer;
 use crate::bad_row::io_message;
-use crate::till_file;
 use authors::AuthorColumns;
 use converter::{Converted, Converter, PendingRow};
 use delimited::{Broken, Delimited};
@@ -112,6 +111,8 @@ pub(super) struct Table {
 pub(super) struct Opened {
     header: Header,
     rows: Rows,
+    /// Whether it lists a till's sales, whose quantities would be taken for the copies in stock.
+    is_from_till: bool,
 }
 
 impl Opened {
@@ -135,11 +136,16 @@ impl Opened {
         }
         let (delimiter, header) =
             header::in_text(&head, mapping).ok_or_else(|| BadRow::of_file(FileError::Empty.into()))?;
+        let mut samples = Delimited::new(head.as_slice(), delimiter);
+        let samples =
+            std::iter::from_fn(|| samples.next().ok().flatten()).skip(header.above + 1).take(header::MAX_ROWS);
+        // The last row of a long file's beginning may be cut off.
+        let is_from_till = header.is_from_till(samples.filter(|row| row.whole || head.len() < header::MAX_HEAD));
         let mut rows = Delimited::new(Bounded::new(Read::chain(Cursor::new(head), text)), delimiter);
         for _ in 0..=header.above {
             rows.next().map_err(BadRow::from)?;
         }
-        Ok(Self { header, rows: Rows::Text(Box::new(rows)) })
+        Ok(Self { header, rows: Rows::Text(Box::new(rows)), is_from_till })
     }
 
     /// Finds the sheet with the books, and its header.
@@ -155,14 +161,15 @@ impl Opened {
         let header = header::in_rows(first.make_contiguous(), mapping);
         let header = header.ok_or_else(|| BadRow::of_file(WorkbookError::Empty.into()))?;
         first.drain(..=header.above);
-        Ok(Self { header, rows: Rows::Workbook { first, others: rows } })
+        let is_from_till = header.is_from_till(first.iter().cloned());
+        Ok(Self { header, rows: Rows::Workbook { first, others: rows }, is_from_till })
     }
 
     /// The names of the columns, with a sample of each, and ours where the name is known. Those by which an export groups and
     /// hides its products are left out, because they can't be changed.
     pub(super) fn columns(mut self, reading: &ReadOptions) -> Vec<FileColumn> {
         let names = self.header.names();
-        if till_file::is_from_till(&names) {
+        if self.is_from_till {
             return Vec::new();
         }
         let availability = names::availability_place(&names).filter(|_| reading.is_supplier_list);
@@ -200,10 +207,9 @@ impl Table {
     /// # Errors
     /// If a column is missing, unknown or duplicate.
     pub(super) fn new(opened: Opened, reading: &ReadOptions, date_order: LazyOrder) -> Result<Self, BadRow> {
-        let Opened { header, mut rows } = opened;
+        let Opened { header, mut rows, is_from_till } = opened;
         let names = header.names();
-        // Its quantities would be taken for the copies in stock.
-        if till_file::is_from_till(&names) {
+        if is_from_till {
             return Err(BadRow::of_file(FileError::TillSales.into()));
         }
         let find_columns = || {

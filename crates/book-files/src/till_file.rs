@@ -5,34 +5,33 @@
 
 mod columns;
 mod keys;
+mod receipt;
 mod row;
+mod systems;
 mod times;
 
 pub use crate::values::dates::DateOrder;
 pub use columns::TillColumns;
 pub(crate) use columns::is_from_till;
+pub use keys::{line_key, reversal};
 pub(crate) use row::amount;
 pub use row::{RowFault, RowOptions};
 pub use times::parse_moment;
 pub(crate) use times::{evidence as date_evidence, read_day_cell};
 
-use crate::TableError;
-use crate::plain_table::{plain, whole_text};
-use crate::source::{Content, Rating, Row, Source};
-use crate::table::delimited::Delimited;
-use crate::table::header::{DELIMITERS, MAX_ROWS as HEAD_ROWS};
+use crate::plain_table::{FilterOptions, PlainTable, RowFilter, RowVerdict, Subject, TableError, cell};
 use columns::Places;
-use domain::message::{FileError, Message, Position};
+use domain::calendar::Date;
 use domain::till::TillLine;
-use std::sync::Arc;
+use systems::System;
 
 pub const MAX_ROWS: usize = 50_000;
 
-/// The cells of a file, before their meaning is known.
 #[derive(Debug)]
 pub struct TillTable {
-    header: Vec<String>,
-    rows: Vec<Row>,
+    table: PlainTable,
+    /// The till whose export it is, if that is a known one.
+    system: Option<&'static System>,
 }
 
 /// What the dates of a file say about the order of day and month.
@@ -50,117 +49,102 @@ pub enum DateEvidence {
 pub struct TillLines {
     /// The oldest first, each once.
     pub lines: Vec<TillLine>,
+    /// The sales that the till has cancelled. An earlier file may have had them as valid.
+    pub voided: Vec<TillLine>,
     /// The rows that can't be read, by their numbers.
     pub faults: Vec<(u64, RowFault)>,
 }
 
 impl TillTable {
     pub fn read(file: &[u8]) -> Result<Self, TableError> {
-        match Source::Memory(file.into()).open(None, &Arc::default()).map_err(TableError::Unreadable)? {
-            Content::Text(text) => Self::from_text(&whole_text(text)?),
-            Content::Workbook(workbook) => {
-                let rate = |rows: &[Row]| {
-                    let (known, filled) = rows.iter().map(rate_as_header).max().unwrap_or_default();
-                    Rating::Unclear(known, filled)
-                };
-                // Only a sheet that is rated as clear is read beyond its first rows.
-                let is_table = |rows: &[Row]| rows.iter().any(|row| rate_as_header(row).1 >= columns::REQUIRED);
-                let mut sheet =
-                    workbook.sheet(HEAD_ROWS, move |rows| if is_table(rows) { Rating::Clear } else { rate(rows) });
-                Self::from_rows(|| sheet.next())
-            }
-        }
-    }
-
-    fn from_text(bytes: &[u8]) -> Result<Self, TableError> {
-        if bytes.contains(&0) {
-            return Err(TableError::Unreadable(FileError::NoText.into()));
-        }
-        let rate = |delimiter: &u8| {
-            let mut rows = Delimited::new(bytes, *delimiter);
-            std::iter::from_fn(|| rows.next().ok().flatten()).take(HEAD_ROWS).map(|row| rate_as_header(&row)).max()
-        };
-        let mut rows = Delimited::new(bytes, DELIMITERS.into_iter().rev().max_by_key(rate).unwrap_or(b','));
-        Self::from_rows(|| rows.next().map_err(|broken| Message::at(&Position::Line(broken.line), broken.reason)))
-    }
-
-    fn from_rows(mut next_row: impl FnMut() -> Result<Option<Row>, Message>) -> Result<Self, TableError> {
-        let mut rows = Vec::new();
-        while let Some(row) = next_row().map_err(TableError::Unreadable)? {
-            if rows.len() > MAX_ROWS {
-                return Err(TableError::TooLong);
-            }
-            if row.cells.iter().any(|cell| !cell.trim().is_empty()) {
-                rows.push(row);
-            }
-        }
-        // Reversed, so that the first of equal rows wins.
-        let best = rows.iter().take(HEAD_ROWS).map(rate_as_header).enumerate().rev().max_by_key(|(_, rating)| *rating);
-        let (place, _) = best.filter(|(_, (_, filled))| *filled >= columns::REQUIRED).ok_or(TableError::NoHeader)?;
-        let header = names(&rows[place]);
-        rows.drain(..=place);
-        Ok(Self { header, rows })
+        let table = PlainTable::read(file, MAX_ROWS, rate_as_header)?;
+        Ok(Self { system: System::recognise(&table.header), table })
     }
 
     /// The name of each column, with its first value.
     pub fn samples(&self) -> impl Iterator<Item = (&str, String)> {
-        let named = self.header.iter().enumerate().filter(|(_, name)| !name.is_empty());
-        named.map(|(place, name)| (name.as_str(), self.column(place).find(|cell| !cell.is_empty()).unwrap_or_default()))
+        let first_value = |place| self.table.column(place).find(|cell| !cell.is_empty()).unwrap_or_default();
+        let named = self.table.header.iter().enumerate().filter(|(_, name)| !name.is_empty());
+        named.map(move |(place, name)| (name.as_str(), first_value(place)))
     }
 
-    fn column(&self, place: usize) -> impl Iterator<Item = String> {
-        self.rows.iter().filter_map(move |row| row.cells.get(place)).map(|cell| plain(cell))
-    }
-
-    /// The columns of Square's item details, if that is what the file is.
-    pub fn square_columns(&self) -> Option<TillColumns> {
-        Some(TillColumns::square()).filter(|square| self.fits(square))
+    /// The columns of a known till's export, if that is what the file is.
+    pub fn known_columns(&self, is_tax_added: bool) -> Option<TillColumns> {
+        Some(self.system?.columns(&self.table.header, is_tax_added)).filter(|columns| self.fits(columns))
     }
 
     /// The columns whose names are usual. A person has to confirm them.
-    pub fn likely_columns(&self) -> TillColumns {
-        TillColumns::guess(&self.header)
+    pub fn likely_columns(&self, is_tax_added: bool) -> TillColumns {
+        self.known_columns(is_tax_added).unwrap_or_else(|| TillColumns::guess(&self.table.header))
     }
 
     /// Whether the file has these columns, and they are enough.
     pub fn fits(&self, columns: &TillColumns) -> bool {
-        Places::find(columns, &self.header).is_some()
+        self.places(columns).is_some()
+    }
+
+    fn places(&self, columns: &TillColumns) -> Option<Places> {
+        let places = Places::find(columns, &self.table.header)?;
+        Some(match self.system {
+            Some(system) => system.complete(&places, &self.table.header),
+            None => places,
+        })
     }
 
     pub fn date_evidence(&self, columns: &TillColumns) -> DateEvidence {
-        let places = Places::find(columns, &self.header);
-        times::evidence(&places.into_iter().flat_map(|places| self.column(places.date)).collect::<Vec<_>>())
+        let dates = self.places(columns).into_iter().flat_map(|places| self.table.column(places.date));
+        times::evidence(&dates.collect::<Vec<_>>())
+    }
+
+    /// Looks at the columns that are not among these.
+    pub fn row_filter(&self, columns: &TillColumns, today: Date) -> RowFilter {
+        let Some(places) = self.places(columns) else { return RowFilter::default() };
+        let mut options = FilterOptions::new(Subject::Sales, places.all(), today);
+        options.statuses = self.system.map(|system| system.statuses(&self.table.header));
+        options.receipt = Some(places.receipt);
+        options.are_negative = self.table.rows.iter().map(|row| row::takes_goods_back(row, &places)).collect();
+        RowFilter::new(&self.table, &options)
     }
 
     /// Reads the rows. There are none unless the columns [fit](Self::fits).
-    pub fn lines(&self, columns: &TillColumns, options: &RowOptions<'_>) -> TillLines {
-        let Some(places) = Places::find(columns, &self.header) else { return TillLines::default() };
-        let mut lines = keys::Lines::default();
+    pub fn lines(&self, columns: &TillColumns, filter: &RowFilter, options: &RowOptions<'_>) -> TillLines {
+        let Some(places) = self.places(columns) else { return TillLines::default() };
+        let (mut lines, mut voided) = (keys::Lines::default(), keys::Lines::default());
         let mut faults = Vec::new();
-        for row in &self.rows {
-            if names(row) == self.header {
+        let rows: Vec<_> = self.table.rows.iter().enumerate().collect();
+        let number = |row| cell(row, Some(places.receipt));
+        for rows in rows.chunk_by(|(_, one), (_, next)| number(one) == number(next)) {
+            if self.table.is_header(rows[0].1) {
                 lines.end_receipt();
                 continue;
             }
-            match row::read(row, &places, options) {
-                Ok(Some(row)) => lines.add(row),
-                Ok(None) => (),
-                Err(fault) => faults.push((row.line, fault)),
+            let (mut valid_rows, mut void_rows) = (Vec::new(), Vec::new());
+            for (place, row) in rows {
+                let verdict = filter.verdict(*place);
+                match (verdict, row::read(row, &places, verdict == RowVerdict::Return, options)) {
+                    (RowVerdict::Counts | RowVerdict::Return, Ok(read)) => valid_rows.extend(read),
+                    (RowVerdict::Counts | RowVerdict::Return, Err(fault)) => faults.push((row.line, fault)),
+                    (RowVerdict::Void, read) => void_rows.extend(read.ok().flatten()),
+                    (RowVerdict::Unclear | RowVerdict::Excluded, _) => (),
+                }
             }
+            let discount = row::receipt_discount(rows[0].1, &places, options.currency);
+            receipt::price(valid_rows, discount, options.currency).for_each(|row| lines.add(row));
+            receipt::price(void_rows, discount, options.currency).for_each(|row| voided.add(row));
         }
-        TillLines { lines: lines.finish(), faults }
+        let lines = lines.finish();
+        let keys: std::collections::BTreeSet<&str> = lines.iter().map(|line| line.key.as_str()).collect();
+        let is_cancelled_sale = |line: &TillLine| !line.is_return && !keys.contains(line.key.as_str());
+        let voided = voided.finish().into_iter().filter(is_cancelled_sale).collect();
+        TillLines { lines, voided, faults }
     }
 }
 
-/// The cells of a row as a header. Files that were pasted together have a byte order mark before each of theirs.
-fn names(row: &Row) -> Vec<String> {
-    row.cells.iter().map(|name| name.trim_start_matches('\u{feff}').trim().to_owned()).collect()
-}
-
 /// Returns how many cells of a row are usual names of columns, and how many are filled. One such name may be chance.
-fn rate_as_header(row: &Row) -> (usize, usize) {
-    let known = TillColumns::guess(&row.cells).chosen().count();
-    (if known < 2 { 0 } else { known }, row.cells.iter().filter(|cell| !cell.trim().is_empty()).count())
+fn rate_as_header(row: &[String]) -> Option<(usize, usize)> {
+    let known = if System::recognise(row).is_some() { row.len() } else { TillColumns::guess(row).chosen().count() };
+    let filled = row.iter().filter(|cell| !cell.trim().is_empty()).count();
+    (filled >= columns::REQUIRED).then_some((if known < 2 { 0 } else { known }, filled))
 }
 
 #[cfg(test)]

@@ -1,9 +1,11 @@
 //! How countries write postal addresses: the fields, their order, and the forms of postal codes.
 
 mod formats;
+mod postal_area;
 mod postal_code;
 mod regions;
 
+pub use postal_area::{area_covers, normal_area};
 pub use postal_code::{PostalCodeFormat, PostalCodeName, normal_postal_code};
 pub use regions::{Region, RegionFormat, RegionName, has_regions, region_code, regions, split_region};
 

@@ -10,7 +10,7 @@ use crate::work::author_key;
 use std::borrow::Cow;
 
 /// What stands between two names, besides commas and semicolons.
-const CONJUNCTIONS: [&str; 6] = [" & ", " and ", " und ", " with ", " / ", " | "];
+const CONJUNCTIONS: [&str; 10] = [" & ", " and ", " und ", " with ", " / ", " | ", " et ", " - ", " – ", "/"];
 /// The words of the following lists are folded, and have no dots.
 const GENERATIONS: [&str; 5] = ["jr", "sr", "ii", "iii", "iv"];
 const DEGREES: [&str; 8] = ["phd", "md", "obe", "mbe", "cbe", "esq", "dr", "sir"];
@@ -49,7 +49,10 @@ const SINGLE_NAMES: [&str; 28] = [
     "voltaire",
 ];
 /// The name of an organisation may contain commas and "and". Words that are also common surnames are not listed.
-const ORGANISATIONS: [&str; 36] = [
+const ORGANISATIONS: [&str; 39] = [
+    "bibliotheque",
+    "ministere",
+    "musee",
     "academy",
     "administration",
     "agency",
@@ -191,6 +194,15 @@ pub fn people(text: &str, usual_role: Role) -> Vec<Person<'_>> {
     people
 }
 
+/// Turns `Lane, Tom, Jr.` and `Lane, Jr., Tom` into `Tom Lane, Jr.`.
+pub fn uninverted(name: &str) -> String {
+    let mut parts = name.split(',').map(str::trim);
+    let surname = parts.next().unwrap_or_default();
+    let (suffixes, given): (Vec<&str>, Vec<&str>) = parts.partition(|part| is_suffix(part));
+    let name = format!("{} {surname}", given.join(" "));
+    std::iter::once(name.trim()).chain(suffixes).collect::<Vec<_>>().join(", ")
+}
+
 /// Joins names so that [`people`] finds exactly these.
 pub fn joined(names: &[String]) -> String {
     let text = names.join("; ");
@@ -325,6 +337,22 @@ fn offset(text: &str, part: &str) -> usize {
     part.as_ptr().addr() - text.as_ptr().addr()
 }
 
+/// Whether `rest` begins with a separator that ends the name `before` it. Some also occur within one name.
+fn separates(before: &str, separator: &str, rest: &str) -> bool {
+    let Some(after) = rest.strip_prefix(separator) else { return false };
+    let begins_name = after.trim_start().starts_with(|first: char| first.is_alphabetic() && !first.is_lowercase());
+    let word_count = |text: &str| text.split_whitespace().count();
+    match separator {
+        // "Ann Lee et al."
+        " et " => begins_name && after.to_lowercase().split([' ', '.']).next() != Some("al"),
+        // "Jean - Paul Sartre"
+        " - " | " – " => begins_name && (word_count(before) > 1 || word_count(after) == 1),
+        // "AC/DC"
+        "/" => begins_name && before.trim().chars().count() > 3,
+        _ => true,
+    }
+}
+
 fn split_outside_brackets<'a>(text: &'a str, separators: &[&str]) -> Vec<&'a str> {
     let (mut parts, mut start, mut depth) = (Vec::new(), 0, 0_usize);
     for (at, letter) in text.char_indices() {
@@ -333,7 +361,9 @@ fn split_outside_brackets<'a>(text: &'a str, separators: &[&str]) -> Vec<&'a str
             ')' | ']' => depth = depth.saturating_sub(1),
             _ if depth > 0 || at < start => (),
             _ => {
-                if let Some(separator) = separators.iter().find(|separator| text[at..].starts_with(**separator)) {
+                if let Some(separator) =
+                    separators.iter().find(|separator| separates(&text[start..at], separator, &text[at..]))
+                {
                     parts.push(&text[start..at]);
                     start = at + separator.len();
                 }
@@ -406,6 +436,9 @@ mod tests {
             "Better Homes and Gardens",
             "Smith & Jones, Inc.",
             "McBain, Ed",
+            "AC/DC",
+            "Jean - Paul Sartre",
+            "Musée des Arts et Métiers",
         ] {
             assert_eq!(names(name), [name]);
         }
@@ -428,11 +461,20 @@ mod tests {
             ("Mac Barnett, Jon Klassen, et al.", "Mac Barnett|Jon Klassen"),
             ("Edda Marsh & Colin Pike, editors", "Edda Marsh|Colin Pike"),
             ("Edda Marsh, Victoria and Albert Museum", "Edda Marsh|Victoria and Albert Museum"),
+            ("Maud Kerbrat et Loïc Perrin", "Maud Kerbrat|Loïc Perrin"),
+            ("Maud Kerbrat - Anne Sorel", "Maud Kerbrat|Anne Sorel"),
+            ("Maud Kerbrat/Yves Colin et al.", "Maud Kerbrat|Yves Colin"),
             ("Goscinny & Uderzo", "Goscinny|Uderzo"),
             ("Ann Lee (Editor, Foreword), Ben Ray", "Ann Lee|Ben Ray"),
         ] {
             assert_eq!(names(text).join("|"), expected);
         }
+    }
+
+    #[test]
+    fn a_suffix_stays_behind_an_inverted_name() {
+        let names = ["Lane, Tom, Jr.", "Lane, Jr., Tom", "Lane, Tom", "Homer"];
+        assert_eq!(names.map(uninverted), ["Tom Lane, Jr.", "Tom Lane, Jr.", "Tom Lane", "Homer"]);
     }
 
     #[test]

@@ -74,14 +74,22 @@ impl Promotion {
     }
 }
 
+/// Writes Unix milliseconds as `2027-01-04T00:00:00Z`.
+pub fn moment_text(ms: u64) -> String {
+    i64::try_from(ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok()).unwrap_or(Timestamp::MAX).to_string()
+}
+
+pub fn parse_moment(text: &str) -> Option<u64> {
+    text.parse::<Timestamp>().ok()?.as_millisecond().try_into().ok()
+}
+
 /// Writes `8.00 from 2027-01-04T00:00:00Z until 2027-01-11T00:00:00Z after 9.50`.
 impl fmt::Display for Promotion {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(to, "{}", self.price)?;
         for (word, ms) in [("from", self.from_ms), ("until", self.until_ms)] {
             if let Some(ms) = ms {
-                let time = i64::try_from(ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());
-                write!(to, " {word} {}", time.unwrap_or(Timestamp::MAX))?;
+                write!(to, " {word} {}", moment_text(ms))?;
             }
         }
         self.prior.map_or(Ok(()), |prior| write!(to, " after {prior}"))
@@ -93,10 +101,7 @@ impl FromStr for Promotion {
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
         const INVALID: NotValid = NotValid("this is not a sale price");
-        let ms = |text: &str| {
-            let time = text.parse::<Timestamp>().ok();
-            time.and_then(|time| u64::try_from(time.as_millisecond()).ok()).ok_or(INVALID)
-        };
+        let ms = |text| parse_moment(text).ok_or(INVALID);
         let mut words = text.split(' ');
         let price = words.next().ok_or(INVALID)?.parse()?;
         let mut promotion = Self { price, from_ms: None, until_ms: None, prior: None, limit: None };

@@ -1,11 +1,14 @@
-//! A line of a till's sales file. `frontend/shop/src/buying/till.rs` explains what becomes of it.
+//! A line of a till's sales file. `frontend/shop/src/till.rs` explains what becomes of it.
 
 use crate::code::Code;
 use crate::{Isbn, MINUTE_MS, Money};
 use serde::{Deserialize, Serialize};
 
+/// Maximum size of a till's file, and of any other table that staff upload.
+pub const MAX_FILE_BYTES: usize = 20_000_000;
+
 /// Copies of one article on one receipt. Open questions store these values.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TillLine {
     /// The same in every file that has this line: its day and a hash, such as `2027-01-04-9f3a61c2d04b7e15`.
     pub key: String,
@@ -23,13 +26,32 @@ pub struct TillLine {
     pub copies: u32,
     /// What one copy has cost, after discounts.
     pub price: Money,
+    /// What one of the copies has cost more than the others: a cent, if three have cost 10.00.
+    #[serde(default, skip_serializing_if = "crate::range::is_zero")]
+    pub rest_cents: u32,
     pub is_return: bool,
+    /// Whether it is about goods by weight, or about money alone.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub moves_no_copy: bool,
+    /// Whether an earlier file had this article on a receipt with this number, at another time or price.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub shares_receipt: bool,
 }
 
 impl TillLine {
     /// The barcode and the SKU, as far as the line has them.
     pub fn codes(&self) -> impl Iterator<Item = &str> {
         [self.barcode.as_str(), self.sku.as_str()].into_iter().filter(|code| !code.is_empty())
+    }
+
+    /// The name by which a book has to be found, if the line has no code.
+    pub fn bare_name(&self) -> Option<&str> {
+        let is_bare = self.codes().next().is_none() && !self.moves_no_copy && !self.name.is_empty();
+        is_bare.then_some(&self.name)
+    }
+
+    pub fn total_cents(&self) -> u64 {
+        self.price.times(self.copies) + u64::from(self.rest_cents)
     }
 
     pub fn isbn(&self) -> Option<Isbn> {

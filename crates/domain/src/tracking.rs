@@ -3,25 +3,57 @@
 use crate::Problem;
 use crate::characters::is_invisible;
 use crate::code::{has_check_digit, is_digits, without_symbology};
+use crate::customer::Country;
 use crate::event::EventKind;
 use crate::order::Order;
 use serde::{Deserialize, Serialize};
 
 /// The carriers whose links are known, each with the address that the number is appended to.
-const CARRIERS: [(&str, &str); 9] = [
+const CARRIERS: [(&str, &str); 15] = [
+    ("Australia Post", "https://auspost.com.au/mypost/track/details/"),
+    ("Canada Post", "https://www.canadapost-postescanada.ca/track-reperage/en#/search?searchFor="),
+    ("Colissimo", "https://www.laposte.fr/outils/suivre-vos-envois?code="),
     ("DHL", "https://www.dhl.de/de/privatkunden/pakete-empfangen/verfolgen.html?piececode="),
     ("DHL Express", "https://www.dhl.com/global-en/home/tracking/tracking-express.html?submit=1&tracking-id="),
     ("DPD", "https://tracking.dpd.de/parcelstatus?query="),
+    ("Evri", EVRI),
     ("FedEx", "https://www.fedex.com/fedextrack/?trknbr="),
     ("GLS", "https://gls-group.eu/track/"),
     ("Hermes", "https://www.myhermes.de/empfangen/sendungsverfolgung/sendungsinformation#"),
     ("Royal Mail", "https://www.royalmail.com/track-your-item#/tracking-results/"),
+    ("Swiss Post", "https://service.post.ch/ekp-web/ui/entry/search/"),
     ("UPS", "https://www.ups.com/track?tracknum="),
     ("USPS", "https://tools.usps.com/go/TrackConfirmAction?tLabels="),
+    ("Österreichische Post", "https://www.post.at/s/sendungsdetails?snr="),
+];
+
+/// The pages of those carriers outside Germany, by the shop's country. An empty country stands for all others.
+const NATIONAL_PAGES: [(&str, &str, &str); 6] = [
+    ("DHL", "GB", "https://track.dhlecommerce.co.uk/?con="),
+    ("DHL", "US", "https://www.dhl.com/us-en/home/tracking.html?submit=1&tracking-id="),
+    ("DHL", "", "https://www.dhl.com/global-en/home/tracking.html?submit=1&tracking-id="),
+    ("DPD", "GB", "https://track.dpd.co.uk/search?reference="),
+    ("GLS", "US", "https://www.gls-us.com/track-and-trace?TrackingNumbers="),
+    ("Hermes", "GB", EVRI),
+];
+const EVRI: &str = "https://www.evri.com/track/parcel/";
+
+/// Other names of carriers, in lower case and without signs.
+const ALIASES: [(&str, &str); 7] = [
+    ("dhlpaket", "DHL"),
+    ("dhlparcel", "DHL"),
+    ("dhlgermany", "DHL"),
+    ("deutschepostdhl", "DHL"),
+    ("stampscom", "USPS"),
+    ("endicia", "USPS"),
+    ("hermesuk", "Evri"),
 ];
 
 /// The carriers whose link does not fit a longer name, such as `DHL eCommerce` or `DPD UK`.
 const WITH_NAMESAKES: [&str; 4] = ["DHL", "DPD", "GLS", "Hermes"];
+
+/// No carrier's number has fewer characters.
+const MIN_NUMBER: usize = 10;
 
 /// How a parcel can be followed. It has a number or a link.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -34,6 +66,9 @@ pub struct Tracking {
     /// Only a link that staff have pasted. That of a known carrier is not stored, so that a release can renew it.
     #[serde(skip_serializing_if = "String::is_empty")]
     link: String,
+    /// The shop's country, if the carrier has a page of its own there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    country: Option<Country>,
 }
 
 #[derive(Default, Deserialize)]
@@ -42,6 +77,7 @@ struct StoredTracking {
     carrier: String,
     number: String,
     link: String,
+    country: Option<Country>,
 }
 
 /// The field of a tracking that is not valid.
@@ -93,7 +129,10 @@ impl Tracking {
                 start.eq_ignore_ascii_case(name) && (rest.is_empty() || is_service)
             })
         };
-        Self::known_carriers().filter(begins_text).max_by_key(|name| name.len())
+        let letters = |text: &str| text.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "");
+        let mut spellings = Self::known_carriers().map(|name| (name, name)).chain(ALIASES);
+        let by_spelling = spellings.find(|(spelling, _)| letters(spelling) == letters(text)).map(|(_, name)| name);
+        by_spelling.or_else(|| Self::known_carriers().filter(begins_text).max_by_key(|name| name.len()))
     }
 
     /// Reads what staff have typed, scanned or pasted; `None` without a number and a link. `number` may hold the link.
@@ -105,13 +144,34 @@ impl Tracking {
             "" if number.contains("://") => ("", number.trim()),
             link => (number, link),
         };
+        if several_numbers(number).is_some() {
+            return Err(TrackingError::Number);
+        }
         let number = parcel_number(number);
         if number.is_empty() && link.is_empty() {
             return Ok(None);
         }
         let known = Self::known_carriers().find(|name| name.eq_ignore_ascii_case(carrier.trim()));
         let carrier = known.unwrap_or(carrier.trim()).to_owned();
-        Self::try_from(StoredTracking { carrier, number, link: link.to_owned() }).map(Some)
+        Self::try_from(StoredTracking { carrier, number, link: link.to_owned(), country: None }).map(Some)
+    }
+
+    /// Returns the tracking with the link that suits a shop in this country.
+    #[must_use]
+    pub fn for_shop_in(self, country: Option<Country>) -> Self {
+        Self { country: country.filter(|country| self.national_page(*country).is_some()), ..self }
+    }
+
+    /// Returns the tracking without a link that staff have given, unless that is all it has.
+    #[must_use]
+    pub fn without_link(self) -> Option<Self> {
+        (!self.number.is_empty()).then_some(Self { link: String::new(), ..self })
+    }
+
+    fn national_page(&self, country: Country) -> Option<&'static str> {
+        let carrier = Self::known_carrier(&self.carrier).filter(|_| country.as_str() != "DE")?;
+        let fits = |(name, code, _): &(&str, &str, &str)| *name == carrier && ["", country.as_str()].contains(code);
+        NATIONAL_PAGES.into_iter().find(fits).map(|(.., page)| page)
     }
 
     /// The carrier; empty if none was named.
@@ -135,7 +195,9 @@ impl Tracking {
             return Some(self.link.clone());
         }
         let carrier = Self::known_carrier(&self.carrier)?;
-        CARRIERS.iter().find(|(name, _)| *name == carrier).map(|(_, start)| format!("{start}{}", self.number))
+        let usual_page = CARRIERS.into_iter().find(|(name, _)| *name == carrier).map(|(_, page)| page);
+        let page = self.country.and_then(|country| self.national_page(country)).or(usual_page)?;
+        Some(format!("{page}{}", self.number))
     }
 
     /// The carrier and the number, such as `UPS 1Z999`; the link if it has neither.
@@ -156,6 +218,13 @@ pub fn parcel_number(input: &str) -> String {
     let code = without_symbology(input.trim()).replace(is_separator, "");
     let number = usps_number(&code).or_else(|| fedex_number(&code)).or_else(|| dpd_number(&code));
     number.unwrap_or(&code).to_owned()
+}
+
+/// Returns the first number of a text that lists several. The groups in which one number is printed are shorter than any number.
+pub fn several_numbers(text: &str) -> Option<&str> {
+    let is_number = |part: &&str| part.len() >= MIN_NUMBER && part.contains(|letter: char| letter.is_ascii_digit());
+    let mut numbers = text.split(|sign: char| sign.is_whitespace() || ",;/|".contains(sign)).filter(is_number);
+    numbers.next().filter(|_| numbers.next().is_some())
 }
 
 /// Returns the carrier whose numbers alone have this form.
@@ -209,7 +278,7 @@ fn has_check_character(text: &str) -> bool {
 impl TryFrom<StoredTracking> for Tracking {
     type Error = TrackingError;
 
-    fn try_from(StoredTracking { carrier, number, link }: StoredTracking) -> Result<Self, TrackingError> {
+    fn try_from(StoredTracking { carrier, number, link, country }: StoredTracking) -> Result<Self, TrackingError> {
         if carrier.chars().count() > Self::MAX_CARRIER || carrier.contains(char::is_control) {
             return Err(TrackingError::Carrier);
         }
@@ -222,7 +291,7 @@ impl TryFrom<StoredTracking> for Tracking {
         if !link.is_empty() && !is_link {
             return Err(TrackingError::Link);
         }
-        Ok(Self { carrier, number, link })
+        Ok(Self { carrier, number, link, country })
     }
 }
 
@@ -267,6 +336,18 @@ mod tests {
         let link = "https://parcels.example/?id=1";
         assert_eq!(read("", link), Ok(Some((link.into(), Some(link.into())))));
         assert_eq!(read("DHL", " "), Ok(None));
+    }
+
+    #[test]
+    fn a_link_suits_the_country_of_the_shop() {
+        let host = |carrier, country: &str| {
+            let tracking = Tracking::from_input(carrier, "12345", "").expect("valid").expect("a number");
+            let link = tracking.for_shop_in(country.parse().ok()).link().expect("a link");
+            link.split('/').nth(2).expect("a host").to_owned()
+        };
+        let hosts =
+            [host("DHL", "DE"), host("DHL", "US"), host("DPD", "GB"), host("Hermes", "GB"), host("DHL Paket", "")];
+        assert_eq!(hosts, ["www.dhl.de", "www.dhl.com", "track.dpd.co.uk", "www.evri.com", "www.dhl.de"]);
     }
 
     #[test]

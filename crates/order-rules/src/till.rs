@@ -47,6 +47,8 @@ pub struct Clarifications {
     pub item: Option<ItemId>,
     /// It is none of the orders that they were shown.
     pub is_own_sale: bool,
+    /// It is not the sale of an earlier file whose receipt has the same number.
+    pub is_own_receipt: bool,
     /// The time of a count at which the copy was still on the shelf.
     pub counted_ms: Option<u64>,
 }
@@ -82,6 +84,10 @@ pub enum Verdict {
 pub enum Doubt {
     UnknownIsbn,
     SeveralBooks(Vec<ItemId>),
+    /// The line has no code, but these books have its name as their title.
+    OnlyTitle(Vec<ItemId>),
+    /// See [`TillLine::shares_receipt`].
+    SameReceipt(Vec<ItemId>),
     /// The nearest in time first.
     Twins(Vec<Twin>),
     /// The book was counted at this time, after the sale.
@@ -103,7 +109,12 @@ impl Doubt {
         match self {
             Self::Twins(twins) => twins.iter().map(|twin| twin.order).collect(),
             Self::TooFew { reserved, packed, .. } => [&reserved[..], packed].concat(),
-            Self::UnknownIsbn | Self::SeveralBooks(_) | Self::Counted(..) | Self::Return(..) => Vec::new(),
+            Self::UnknownIsbn
+            | Self::SeveralBooks(_)
+            | Self::OnlyTitle(_)
+            | Self::SameReceipt(_)
+            | Self::Counted(..)
+            | Self::Return(..) => Vec::new(),
         }
     }
 
@@ -111,7 +122,7 @@ impl Doubt {
     pub fn items(&self) -> Vec<ItemId> {
         match self {
             Self::UnknownIsbn => Vec::new(),
-            Self::SeveralBooks(items) => items.clone(),
+            Self::SeveralBooks(items) | Self::OnlyTitle(items) | Self::SameReceipt(items) => items.clone(),
             Self::Twins(twins) => twins.iter().take(1).map(|twin| twin.item).collect(),
             Self::Counted(item, _) | Self::Return(item, _) | Self::TooFew { item, .. } => {
                 vec![*item]
@@ -121,11 +132,18 @@ impl Doubt {
 }
 
 impl Facts {
-    /// `items` are the books that have the line's code.
+    /// `items` are the books that have the line's code, or without one its name.
     pub fn judge(&self, line: &TillLine, items: &[ItemId], said: Clarifications) -> Verdict {
         let offers: Vec<&Offer> = items.iter().filter_map(|item| self.offers.get(item)).collect();
         if offers.is_empty() {
             return if line.is_book() { Verdict::Doubt(Doubt::UnknownIsbn) } else { Verdict::OtherGoods };
+        }
+        let ids = || offers.iter().map(|offer| offer.book.id).collect();
+        if line.shares_receipt && !said.is_own_receipt {
+            return Verdict::Doubt(Doubt::SameReceipt(ids()));
+        }
+        if line.bare_name().is_some() && said.item.is_none() {
+            return Verdict::Doubt(Doubt::OnlyTitle(ids()));
         }
         let mut twins: Vec<Twin> = offers.iter().flat_map(|offer| self.twins(line, offer)).collect();
         if !twins.is_empty() && !line.is_return && !said.is_own_sale {
@@ -137,7 +155,7 @@ impl Facts {
         }
         let item = said.item.or_else(|| choose(line, &offers));
         let Some(offer) = offers.iter().find(|offer| Some(offer.book.id) == item) else {
-            return Verdict::Doubt(Doubt::SeveralBooks(offers.iter().map(|offer| offer.book.id).collect()));
+            return Verdict::Doubt(Doubt::SeveralBooks(ids()));
         };
         doubt(line, offer, said).map_or(Verdict::Sale(offer.book.id), Verdict::Doubt)
     }

@@ -1,5 +1,6 @@
 //! Where a parcel goes, which rates apply to it, and what they cost.
 
+use domain::address::area_covers;
 use domain::address::normal_postal_code;
 use domain::billing::{DeliveryDays, SoldRate, Tariff};
 use domain::customer::{Country, Customer};
@@ -79,8 +80,7 @@ pub struct DeliveryRate {
     pub tariff: Tariff,
     pub days: Option<DeliveryDays>,
     pub is_only_for_books: bool,
-    /// The postal codes that it is limited to; empty for the whole country. Each is a whole code, its first part (`OX1`), or a
-    /// beginning with a star (`537*`).
+    /// The postal codes that it is limited to; empty for the whole country. See [`domain::address::normal_area`].
     pub postal_codes: Vec<String>,
 }
 
@@ -106,16 +106,9 @@ impl DeliveryRate {
         if self.is_only_for_books && contents == Contents::OtherGoods {
             return Some(RateLimit::Books);
         }
-        let is_covered = |code: &String| self.postal_codes.iter().any(|pattern| covers(pattern, code));
+        let is_covered = |code: &String| self.postal_codes.iter().any(|area| area_covers(self.country, area, code));
         let is_in_area = self.postal_codes.is_empty() || destination.postal_code.as_ref().is_some_and(is_covered);
         (!is_in_area).then_some(RateLimit::PostalCodes)
-    }
-}
-
-fn covers(pattern: &str, code: &str) -> bool {
-    match pattern.strip_suffix('*') {
-        Some(beginning) => code.starts_with(beginning),
-        None => code.strip_prefix(pattern).is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', '-'])),
     }
 }
 
@@ -217,19 +210,5 @@ impl From<NoDelivery> for Problem {
             NoDelivery::Rate => "customer.delivery_rate",
         };
         Self::definite(409, ProblemKind::NoDelivery, error.to_string()).at(field)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_local_rate_covers_whole_codes_first_parts_and_beginnings() {
-        for (pattern, inside, outside) in
-            [("53703", "53703-1234", "53704"), ("OX1", "OX1 2AB", "OX10 2AB"), ("537*", "53719", "53202")]
-        {
-            assert!(covers(pattern, inside) && !covers(pattern, outside), "{pattern}");
-        }
     }
 }

@@ -89,10 +89,14 @@ impl Pricing {
 
     /// Whether the shop adds tax for a place in the United States.
     pub fn collects_sales_tax(&self, place: &Destination, day: Date) -> bool {
+        self.adds_tax && self.state_rate(place, day).is_some()
+    }
+
+    /// The rate on goods in general that the owner has entered for a state of the United States; `None` if it is zero.
+    pub fn state_rate(&self, place: &Destination, day: Date) -> Option<domain::tax::TaxRate> {
         let supply = Supply { home: self.home.as_ref(), place, day, is_tax_added: true };
-        self.adds_tax
-            && place.country == Country::UNITED_STATES
-            && zip_rates::general_tax(&self.tax_rates.for_supply(supply)).is_some()
+        let tax = zip_rates::general_tax(&self.tax_rates.for_supply(supply));
+        tax.filter(|_| place.country == Country::UNITED_STATES).map(|tax| tax.rate)
     }
 
     /// Whether the shop delivers to another member state of the EU that has no rate of its own.

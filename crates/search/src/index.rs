@@ -41,7 +41,7 @@ use tantivy::{DocSet as _, IndexReader, ReloadPolicy, Searcher, SegmentReader, T
 pub(crate) use terms::Standings;
 
 /// Version of the index format. Increase it when the fields, the tokenizer or the sort keys change: then the index is rebuilt.
-const VERSION: u32 = 8;
+const VERSION: u32 = 9;
 
 /// The results of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

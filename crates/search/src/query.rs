@@ -21,19 +21,21 @@ const MIN_MISSPELT_PREFIX: usize = 6;
 /// Minimum digits of a number to match with one typing mistake. Shorter ones are years or volumes, where each digit matters.
 const MIN_MISSPELT_DIGITS: usize = 10;
 /// Stop words in English, German and French, folded. Beside other words they only affect the ranking.
-const STOP_WORDS: [&str; 56] = [
+const STOP_WORDS: [&str; 65] = [
     "a", "about", "an", "and", "at", "book", "by", "for", "from", "in", "is", "of", "on", "or", "the", "to",
     "with", //
     "als", "am", "auf", "aus", "bei", "buch", "das", "dem", "den", "der", "des", "die", "ein", "eine", "einem",
     "einen", "einer", "eines", "fur", "im", "ist", "mit", "oder", "uber", "und", "vom", "von", "zu", "zum",
     "zur", //
-    "de", "du", "et", "la", "le", "les", "livre", "un", "une",
+    "de", "du", "et", "la", "le", "les", "livre", "un", "une", "au", "aux", "avec", "d", "dans", "en", "l", "pour",
+    "sur",
 ];
 
 /// Words that customers put around a name, as in "books by Orwell" and "Discworld volume 4". They count as stop words.
-const FILLERS: [&str; 20] = [
+const FILLERS: [&str; 28] = [
     "book", "books", "novel", "novels", "by", "written", "author", "series", "volume", "vol", "part", "number",
-    "edition", "bucher", "reihe", "teil", "band", "serie", "trilogy", "saga",
+    "edition", "bucher", "reihe", "teil", "band", "serie", "trilogy", "saga", "livres", "romans", "par", "ecrit",
+    "ecrits", "auteur", "tome", "oeuvres",
 ];
 
 /// Why a query is refused.

@@ -171,7 +171,7 @@ pub(crate) fn too_large() -> Problem {
     Problem::definite(413, ProblemKind::TooLarge, "The body is larger than this route allows.")
 }
 
-pub(crate) fn unreadable(error: Option<&PayloadError>) -> Problem {
+pub fn unreadable(error: Option<&PayloadError>) -> Problem {
     if let Some(problem) = error.and_then(arriving::too_slow) {
         return problem;
     }

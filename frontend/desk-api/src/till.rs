@@ -5,9 +5,12 @@ use super::lists::wrong_cursor;
 use super::respond;
 use crate::ApiResult;
 use ::text::ENGLISH;
+use actix_web::error::PayloadError;
 use actix_web::web::{Bytes, block};
+use book_files::plain_table::{ColumnValue, Meaning, RowAnswers, RowFilter};
 use book_files::till_file::{DateOrder, TillColumns, TillTable, parse_moment};
 use desk::till::{MAX_FILE_BYTES, wording};
+use desk::upload::rows::{describe_value, left_out};
 use domain::calendar::Zone;
 use domain::till::TillLine;
 use domain::{Problem, ProblemKind};
@@ -24,6 +27,8 @@ use web::openapi::{Described, file_body, query};
 const EXAMPLE: &str = "Receipt,Date,ISBN,Qty,Price\n815,2027-01-04 10:05,9780306406157,1,8.75\n";
 /// Maximum bad rows of a response.
 const MAX_BAD_ROWS: usize = 100;
+/// Maximum values that one refusal asks about.
+const MAX_UNCLEAR_VALUES: usize = 20;
 
 pub(super) fn endpoint() -> Endpoint {
     at("/desk/till-sales").body_up_to(MAX_FILE_BYTES).put(import).operator().described(describe)
@@ -45,6 +50,11 @@ struct TillQuery {
     quantity: String,
     price: String,
     total: String,
+    discount: String,
+    tax: String,
+    count: String,
+    skip: String,
+    returns: String,
 }
 
 /// What a request has done with the lines of a file, or in a preview what it would do.
@@ -68,6 +78,10 @@ pub(crate) struct TillImport {
     bad: usize,
     /// The first 100 of those.
     bad_rows: Vec<TillBadRow>,
+    /// The columns that were not read.
+    unread_columns: Vec<String>,
+    /// Which rows are left out because of their status or type, in English.
+    left_out: Vec<String>,
     /// Whether the import will need `from`, because it is the first with these columns.
     needs_from: bool,
     /// If it is not `null`, send the same request again with this as `cursor`.
@@ -96,8 +110,14 @@ pub(crate) struct TillBadRow {
 
 impl TillQuery {
     fn choices(self, zone: &Zone) -> Result<FileChoices, Problem> {
-        let Self { from, dates, receipt, date, time, barcode, sku, name, quantity, price, total, .. } = self;
-        let columns = TillColumns { receipt, date, time, barcode, sku, name, quantity, price, total };
+        let Self {
+            from, dates, receipt, date, time, barcode, sku, name, quantity, price, total, discount, tax, ..
+        } = self;
+        let columns = TillColumns { receipt, date, time, barcode, sku, name, quantity, price, total, discount, tax };
+        let lists = [(self.count, Meaning::Counts), (self.skip, Meaning::LeftOut), (self.returns, Meaning::Return)];
+        let values = lists.iter().flat_map(|(list, meaning)| list.split(',').map(|value| (value.to_owned(), *meaning)));
+        let rows =
+            RowAnswers { by_text: values.filter(|(value, _)| !value.is_empty()).collect(), ..RowAnswers::default() };
         let read = |text: String| {
             let detail =
                 "from must be a time in the shop's time zone, such as 2026-11-02T09:00, and not in the future.";
@@ -106,7 +126,7 @@ impl TillQuery {
                 .ok_or_else(|| Problem::invalid("from", detail))
         };
         let columns = Some(columns).filter(|columns| columns.chosen().next().is_some());
-        Ok(FileChoices { columns, date_order: dates, begin_ms: from.map(read).transpose()? })
+        Ok(FileChoices { columns, date_order: dates, begin_ms: from.map(read).transpose()?, rows })
     }
 }
 
@@ -126,6 +146,19 @@ fn unclear(table: &TillTable, unclear: Unclear) -> Problem {
     }
 }
 
+/// Refuses a file with values whose meaning nobody has named.
+fn check_rows(filter: &RowFilter) -> Result<(), Problem> {
+    let describe =
+        |(column, value): (&str, &ColumnValue)| format!("{} under “{column}”", describe_value(ENGLISH, &value.value));
+    let values: Vec<String> = filter.unclear_values().take(MAX_UNCLEAR_VALUES).map(describe).collect();
+    if values.is_empty() {
+        return Ok(());
+    }
+    let detail =
+        format!("Say whether these rows are sales: {}. List each value in count, skip or returns.", values.join(", "));
+    Err(Problem::missing("count", detail))
+}
+
 fn question(zone: &Zone, line: &TillLine, outcome: &LineOutcome) -> Option<TillQuestion> {
     let LineOutcome::Question(doubt) = outcome else { return None };
     let reason = doubt.as_ref().map_or_else(
@@ -141,16 +174,33 @@ fn question(zone: &Zone, line: &TillLine, outcome: &LineOutcome) -> Option<TillQ
     Some(TillQuestion { receipt: line.receipt.clone(), article: wording::article(line).into(), reason })
 }
 
-async fn import(ManagerToken(shop, by): ManagerToken, Query(query): Query<TillQuery>, body: Bytes) -> ApiResult {
+async fn import(
+    ManagerToken(shop, by): ManagerToken,
+    Query(query): Query<TillQuery>,
+    body: Result<Bytes, actix_web::Error>,
+) -> ApiResult {
+    let body = body.map_err(|error| match error.as_error::<PayloadError>() {
+        Some(PayloadError::Overflow) => Problem::definite(
+            413,
+            ProblemKind::TooLarge,
+            ENGLISH.desk_appearance().large_file(MAX_FILE_BYTES / 1_000_000),
+        ),
+        other => serve::input::unreadable(other),
+    })?;
     let (till, zone) = (&shop.till, shop.settings.loaded().await.map_err(Problem::from)?.zone().clone());
     let is_preview = query.preview;
     let start =
         query.cursor.as_deref().filter(|_| !is_preview).map_or(Ok(0), str::parse).map_err(|_| wrong_cursor())?;
     let choices = query.choices(&zone)?;
+    let has_answers = !choices.rows.by_text.is_empty();
     let table = block(move || TillTable::read(&body).map_err(|error| wording::table_error(ENGLISH, &error))).await;
     let table =
         table.unwrap_or_else(|error| Err(error.to_string())).map_err(|detail| Problem::invalid("file", detail))?;
     let file = till.read(&table, choices).await?.map_err(|what| unclear(&table, what))?;
+    check_rows(&file.rows)?;
+    if has_answers && !is_preview {
+        shop.upload_answers.remember(&file.rows).await?;
+    }
     let (outcomes, next) = if is_preview {
         (Box::pin(till.preview(&file)).await?, None)
     } else {
@@ -171,6 +221,8 @@ async fn import(ManagerToken(shop, by): ManagerToken, Query(query): Query<TillQu
         early,
         bad: file.faults.len(),
         bad_rows: file.faults.iter().take(MAX_BAD_ROWS).map(bad_row).collect(),
+        unread_columns: file.rows.unread.clone(),
+        left_out: left_out(ENGLISH, &file.rows),
         needs_from: file.begin_ms.is_none(),
         next: next.map(|next| next.to_string()),
     };
@@ -184,8 +236,9 @@ fn describe() -> Described {
     managing(
         "deskTillSales",
         "Import a till's sales file",
-        "Each line becomes a counter sale, once, however often files overlap. Square's item details are recognised. For another \
-         till, name the columns once. The shop remembers them, and also `from` and `dates`. A long file takes several requests.",
+        "Each line becomes a counter sale, once, however often files overlap. The exports of Lightspeed, Shopify, Square, \
+         SumUp and Zettle are recognised. For another till, name the columns once. The shop remembers them, and also `from`, \
+         `dates` and what the values of a status mean. A long file, of up to 50,000 rows and 20 MB, takes several requests.",
     )
     .takes([
         query("preview", false, ObjectBuilder::new().schema_type(Type::Boolean), "Only say what would happen.", true),
@@ -201,6 +254,11 @@ fn describe() -> Described {
         column("quantity", "the quantity, which is negative for a return", "Qty"),
         column("price", "the price of one copy, after discounts", "Price"),
         column("total", "the price of the whole line, instead of that of one copy", "Total"),
+        column("discount", "the discount on the line, if it has yet to be taken off", "Discount"),
+        column("tax", "the tax, if it has yet to be added", "Tax"),
+        query("count", false, text(), "The values of a status or type whose rows are sales, with commas between them.", "Layby"),
+        query("skip", false, text(), "Those whose rows are left out.", "Parked"),
+        query("returns", false, text(), "Those whose rows are returns.", "Credit"),
     ])
     .takes_body(file_body(EXAMPLE, "The CSV or Excel file."))
     .answers(200, "What became of the lines.", &TillImport { lines: 1, sales: 1, ..TillImport::default() })

@@ -13,6 +13,7 @@ use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
+pub use domain::till::MAX_FILE_BYTES;
 use domain::{MINUTE_MS, OrderNumber};
 use futures::{StreamExt as _, future, stream};
 use questions::Group;
@@ -24,7 +25,6 @@ use web::page::{private_page, see_other};
 use wording::{Customers, MAX_ORDERS};
 
 pub const PATH: &str = "/desk/till";
-pub const MAX_FILE_BYTES: usize = 20_000_000;
 /// Maximum questions on the page.
 const MAX_SHOWN: usize = 200;
 /// Orders whose customers are read at once.

@@ -2,7 +2,8 @@
 //! `US 4.50; name Media Mail; days 2-8; books only; codes 53703, 537*`.
 
 use super::typed;
-use domain::address::{AddressFormat, normal_postal_code};
+use domain::address::AddressFormat;
+use domain::address::normal_area;
 use domain::billing::{DeliveryDays, Tariff};
 use domain::customer::Country;
 use pricing::{DeliveryRate, DeliveryRates};
@@ -76,21 +77,24 @@ pub(crate) fn read_codes(country: Country, text: &str, texts: Texts) -> Result<V
     let mut codes = Vec::new();
     for entry in text.split([',', ';', '\n']).map(str::trim).filter(|entry| !entry.is_empty()) {
         let words = || entry.split_whitespace().map(|word| read_code(country, word)).collect();
-        let found: Option<Vec<String>> = read_code(country, entry).map(|code| vec![code]).or_else(words);
+        let found: Option<Vec<String>> = normal_area(country, entry).map(|code| vec![code]).or_else(words);
         codes.extend(found.ok_or_else(|| texts.rates().invalid_code(entry))?);
     }
     Ok(codes)
 }
 
-fn read_code(country: Country, text: &str) -> Option<String> {
-    let text = text.to_uppercase();
-    let is_word = |text: &str| !text.is_empty() && text.chars().all(|letter| letter.is_ascii_alphanumeric());
-    let format = AddressFormat::from_country(country).postal_code?;
-    let is_first_part = format.example.contains(' ') && is_word(&text) && (2..=4).contains(&text.len());
-    if text.strip_suffix('*').is_some_and(is_word) {
-        return Some(text);
-    }
-    normal_postal_code(country, &text).or_else(|| is_first_part.then_some(text))
+/// Earlier releases have saved words that cover no code. Those are still read, and [`useless_code`] keeps them from being saved again.
+fn read_code(country: Country, word: &str) -> Option<String> {
+    let is_word = word.trim_end_matches('*').chars().all(|letter| letter.is_ascii_alphanumeric());
+    let has_parts = AddressFormat::from_country(country).postal_code?.example.contains(' ');
+    let was_saved = is_word && word.len() > 1 && (word.ends_with('*') || has_parts && word.len() <= 4);
+    normal_area(country, word).or_else(|| was_saved.then(|| word.to_uppercase()))
+}
+
+/// Returns the mistake of a rate that is limited to something that no postal code matches.
+pub(crate) fn useless_code(rate: &DeliveryRate, texts: Texts) -> Option<String> {
+    let code = rate.postal_codes.iter().find(|code| normal_area(rate.country, code).is_none())?;
+    Some(texts.rates().invalid_code(code))
 }
 
 pub(crate) fn days_text((least, most): DeliveryDays) -> String {

@@ -90,7 +90,10 @@ impl ShopSettings {
             .iter()
             .flat_map(|rate| rate.tariff.steps.iter().map(|(_, price)| *price).chain([rate.tariff.price]));
         let mut fractions = prices.map(Money::cents).filter(|cents| !has_decimals(currency) && cents % 100 != 0);
-        let message = texts.setup().fraction_of_coin(texts.money(fractions.next()?.into(), currency));
+        let fraction =
+            fractions.next().map(|cents| texts.setup().fraction_of_coin(texts.money(cents.into(), currency)));
+        let message = fraction
+            .or_else(|| self.delivery().all().iter().find_map(|rate| crate::delivery::useless_code(rate, texts)))?;
         Some(SettingError { setting: Setting::Delivery, message })
     }
 }

@@ -14,6 +14,7 @@ use crate::buying::counter::Counter;
 use crate::buying::gifts::Marks;
 use crate::common::change_record::ChangeRecord;
 use crate::common::currency::Currency;
+use crate::common::upload_answers::UploadAnswers;
 use crate::common::watchers::{Most, Watchers};
 use crate::gift_cards::GiftCards;
 use crate::mails::Mailer;
@@ -148,10 +149,9 @@ impl Shop {
             payments,
             visitor_limits,
             queues,
-            reader,
+            reader: Arc::clone(&reader),
         });
-        let purchasing =
-            Purchasing::new(on_order.clone(), Arc::clone(&order_service.reader), sourcing.clone(), inventory.clone());
+        let purchasing = Purchasing::new(on_order.clone(), Arc::clone(&reader), sourcing.clone(), inventory.clone());
         let counter = Counter {
             on_order: on_order.clone(),
             checkout: Arc::clone(&checkout),
@@ -166,6 +166,7 @@ impl Shop {
         let health = ReplicaHealth::new(config.name.clone(), members, clients.clone());
         Self {
             till: Till::new(counter.clone(), store),
+            upload_answers: UploadAnswers::new(store),
             buying: BuyingServices {
                 carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
                 checkout,
@@ -175,7 +176,7 @@ impl Shop {
                 marks: Marks::new(store, secret),
                 contexts,
             },
-            order_reader: Arc::clone(&order_service.reader),
+            order_reader: reader,
             webhook_cursor: WebhookCursor::new(store),
             orders: order_service,
             gift_cards,

@@ -1,7 +1,7 @@
 //! [`Till`]: imports the sales of the shop's till, so that staff need not scan them a second time.
 //!
 //! 1. `files` reads a file, with the columns that staff chose for such a file before. `book_files::till_file` gives each line a key
-//!    that is the same in every file.
+//!    that is the same in every file. `same_receipt` gives it another one if a second till has used that key.
 //! 2. `facts` loads what the shop knows of the lines and their books, and `order_rules::till` judges each line.
 //! 3. `import` sells the clear lines, each as a counter sale of its own. The doubtful ones become questions.
 //! 4. `answers` judges a question anew whenever it is shown, because a delivery or a count may have changed the doubt.
@@ -16,6 +16,7 @@ mod facts;
 mod files;
 mod import;
 mod records;
+mod same_receipt;
 mod undo;
 
 pub use answers::{Answer, AnswerOutcome, OpenQuestion};
@@ -25,7 +26,10 @@ pub use records::{Batch, LastImport, MAX_QUESTIONS, Question, Ticket, TillState}
 pub use undo::UndoPart;
 
 use crate::buying::counter::{Counter, HandOverError};
+use crate::common::derived_key;
+use crate::common::upload_answers::UploadAnswers;
 use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};
+use domain::Money;
 use domain::order::{Order, Purchase};
 use domain::sale::{Basket, QuoteLine};
 use domain::till::TillLine;
@@ -51,11 +55,12 @@ const FINISH_INTERVAL: Duration = Duration::from_secs(20);
 pub struct Till {
     counter: Counter,
     records: Records,
+    answers: UploadAnswers,
 }
 
 impl Till {
     pub(crate) fn new(counter: Counter, store: &Store) -> Self {
-        Self { counter, records: Records::new(store) }
+        Self { counter, records: Records::new(store), answers: UploadAnswers::new(store) }
     }
 
     /// Returns the last import and the open questions, as they were stored.
@@ -65,6 +70,12 @@ impl Till {
 
     fn order_id(&self, ticket: &Ticket) -> OrderId {
         OrderId::from_key(self.counter.checkout.namespace(), &Buyer::till(), &ticket.idempotency_key())
+    }
+
+    /// The id of the second order of a line, for the copy that has cost more than the others.
+    fn rest_id(&self, ticket: &Ticket) -> OrderId {
+        let key = derived_key(&ticket.idempotency_key(), "rest");
+        OrderId::from_key(self.counter.checkout.namespace(), &Buyer::till(), &key)
     }
 
     /// Returns the sales that these tickets have made.
@@ -81,11 +92,30 @@ impl Till {
         book: &ItemState,
         by: &OperatorName,
     ) -> Result<Order, HandOverError> {
+        let last_price = Money::from_cents(u64::from(line.price.cents() + line.rest_cents)).unwrap_or(line.price);
+        if line.rest_cents == 0 || line.copies == 1 {
+            return self
+                .sell_copies(self.order_id(ticket), &TillLine { price: last_price, ..line.clone() }, book, by)
+                .await;
+        }
+        // An order has one price for a book. The line's own order comes last, because it is the proof that the line is imported.
+        self.sell_copies(self.rest_id(ticket), &TillLine { copies: 1, price: last_price, ..line.clone() }, book, by)
+            .await?;
+        self.sell_copies(self.order_id(ticket), &TillLine { copies: line.copies - 1, ..line.clone() }, book, by).await
+    }
+
+    async fn sell_copies(
+        &self,
+        id: OrderId,
+        line: &TillLine,
+        book: &ItemState,
+        by: &OperatorName,
+    ) -> Result<Order, HandOverError> {
         let quantity = quantity(line.copies)?;
         let purchase = Purchase {
             quote: vec![QuoteLine::new(book, quantity, line.at_ms).at_price(line.price)],
             sold_ms: Some(line.at_ms),
-            ..Purchase::new(self.order_id(ticket), Buyer::till(), Basket::single(book.id, quantity))
+            ..Purchase::new(id, Buyer::till(), Basket::single(book.id, quantity))
         };
         let bought = self.counter.checkout.buy_with_id(purchase, None, None, &mut Seen::default()).await?;
         Ok(self.counter.complete(bought.receipt.order, by).await?)

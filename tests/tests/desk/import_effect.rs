@@ -172,6 +172,42 @@ async fn an_archive_brings_its_covers() {
     again(&service, &path, &[("what", "import")], "Imported")
         .await
         .has_text(&["Covers imported: 2. Not imported: 1.", "shop/b.jpg"]);
+
+    let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    archive.start_file("covers/9780804429573.png", zip::write::SimpleFileOptions::default()).expect("a file");
+    archive.write_all(picture).expect("written");
+    let (path, _) = check(&service, archive.finish().expect("an archive").into_inner()).await;
+    again(&service, &path, &[("what", "import")], "Imported").await.has_text(&["Covers imported: 1."]);
+}
+
+#[tokio::test]
+async fn items_without_an_isbn_are_asked_about_by_category() {
+    let service = start().await;
+    let (path, page) = check(&service, "sku,title,topic,price\nT,Tote,Gifts,12\nZ,Zine,Local,4\n").await;
+    page.has_text(&["1 new item in “Gifts” has no ISBN", "1 new item in “Local” has no ISBN"]);
+    again(&service, &path, &[("what", "check"), ("kind:Gifts", "goods"), ("kind:Local", "books")], "Checked").await;
+    again(&service, &path, &[("what", "import")], "Imported").await;
+    let export = export(&service).await;
+    assert!(export.contains(",other,,T,standard,") && export.contains(",,,Z,books,"), "{export}");
+}
+
+#[tokio::test]
+async fn the_shops_own_export_changes_nothing() {
+    let service = start().await;
+    let api = tests::ApiClient::new(&service, "Office", "manager").await;
+    let details = serde_json::json!({
+        "description": "Use <br> &amp; more", "translator": "None", "year": 1815, "unfixed_price": true, "stock_only": true,
+    });
+    assert_eq!(api.post("/books/1", &details).await.integer("/details/year"), 1815);
+    let sale = serde_json::json!({"price_cents": 900, "last_day": "2090-01-31"});
+    api.send(reqwest::Method::PUT, "/books/1/sale", "a", &sale).await.has_status(200);
+    let (before, book) = (export(&service).await, api.get("/books/1").await.json());
+    assert!(before.contains(",9,,2090-0") && before.contains(",yes,yes\r\n"), "{before}");
+
+    let (path, _) = check(&service, &before).await;
+    again(&service, &path, &[("what", "import")], "Imported").await;
+    assert_eq!((export(&service).await, api.get("/books/1").await.json()), (before, book));
+    service.desk.opens("/books/1").await.has_text(&["€14.00", "€9.00"]);
 }
 
 #[tokio::test]

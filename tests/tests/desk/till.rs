@@ -212,3 +212,72 @@ async fn the_till_gets_the_books_and_its_sales_are_no_stock_file() {
     assert_eq!(send(&format!("from={LONG_AGO}")).await.integer("/sales"), 1);
     assert_eq!(send("").await.integer("/known"), 1);
 }
+
+/// Returns the time of a sale so many minutes after all that the test does.
+fn soon(minutes: u64) -> String {
+    domain::calendar::Zone::UTC.local_time(now_ms() + (5 + minutes) * 60_000).strftime("%Y-%m-%d %H:%M").to_string()
+}
+
+async fn send_sales(api: &ApiClient<'_>, query: &str, rows: &str) -> Answer {
+    let path =
+        format!("/till-sales?receipt=Bon&date=Date&sku=SKU&name=Name&quantity=Qty&total=Total&from={LONG_AGO}{query}");
+    Answer::to(api.request(Method::PUT, &path).body(format!("Bon,Date,SKU,Name,Qty,Total,Status,Clerk\n{rows}"))).await
+}
+
+#[tokio::test]
+async fn an_unknown_status_is_asked_about_once() {
+    let service = open(small_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    let row = |receipt, status| format!("{receipt},{},{EMMA},Emma,1,10.70,{status},Ann\n", soon(receipt));
+    let rows = row(1, "Closed") + &row(2, "Voided") + &row(3, "Layby");
+    send_sales(&api, "", &rows).await.is_problem(400, "missing");
+    let imported = send_sales(&api, "&count=layby", &rows).await.json();
+    assert_eq!((&imported["sales"], &imported["unread_columns"]), (&json!(2), &json!(["Clerk"])));
+    assert_eq!(imported["left_out"], json!(["Row 3 is left out, because “Status” is “Voided”."]));
+
+    // The first sale has been cancelled since.
+    let rows = row(1, "Voided") + &row(4, "Layby") + &row(5, "Gemerkt");
+    let page = upload(desk, &format!("Bon,Date,SKU,Name,Qty,Total,Status,Clerk\n{rows}")).await;
+    page.has_text(&["In row 4, “Status” is “Gemerkt”", "These columns aren’t read: Clerk."]);
+    let field = between(between(&page.text, "“Gemerkt” (1 row)", "</select>"), r#"name=""#, r#"""#);
+    go_on(desk, &page, &[("what", "import"), ("begin", LONG_AGO)]).await.has_text(&["Preview of the import"]);
+    let page = go_on(desk, &page, &[("what", "import"), ("begin", LONG_AGO), (field, "left-out")]).await;
+    assert_eq!(figures(&page), "New sales 1 Questions 1");
+    Question::about(&page, "1").answer(desk, "Put it back on sale").await;
+    assert_stock(&api, [(3, 0), (1, 0), (1, 0)]).await;
+    assert_eq!(send_sales(&api, "", &rows).await.integer("/known"), 2);
+}
+
+#[tokio::test]
+async fn two_tills_with_one_number_count_each_sale_once() {
+    let service = open(small_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    let [early, late] = [0, 2].map(|minutes| format!("17,{},{EMMA},Emma,1,10.70,,\n", soon(minutes)));
+    // The two must be on one day.
+    let early = format!("{}{}", &late[..13], &early[13..]);
+    assert_eq!(send_sales(&api, "", &late).await.integer("/sales"), 1);
+    send_sales(&api, "", &early).await.has_status(200);
+    Question::about(&desk.opens(PAGE).await, "17").answer(desk, "No, it’s another receipt").await;
+    for rows in [&early, &late, &format!("{early}{late}")] {
+        let again = send_sales(&api, "", rows).await.json();
+        assert_eq!(again["known"], again["lines"]);
+    }
+    assert_stock(&api, [(3, 0), (1, 0), (1, 0)]).await;
+}
+
+#[tokio::test]
+async fn a_line_keeps_its_total_and_is_found_by_its_title() {
+    let service = open(small_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    service.shows("/find?q=kim", "Kim").await;
+    let rows = format!("1,{0},{EMMA},Emma,3,10.00,,\n2,{0},,KIM,1,9.00,,\n3,{0},,Coffee,1,3.00,,\n", soon(0));
+    let imported = send_sales(&api, "", &rows).await;
+    assert_eq!((imported.integer("/sales"), imported.integer("/other_goods")), (1, 1));
+    Question::about(&desk.opens(PAGE).await, "2").answer(desk, "Yes, take it from the stock").await;
+    assert_stock(&api, [(2, 0), (0, 0), (1, 0)]).await;
+    service.desk.wait_for_text("/desk/reports", &["Sales €19.00"]).await;
+    assert_eq!(send_sales(&api, "", &rows).await.integer("/known"), 3);
+
+    go_on(desk, &desk.opens(PAGE).await, &[]).await.has_text(&["The import is undone"]);
+    assert_stock(&api, [(5, 0), (1, 0), (1, 0)]).await;
+}

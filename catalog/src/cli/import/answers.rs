@@ -34,6 +34,9 @@ pub(crate) struct AnswerFlags {
     /// Import the reduced prices in a Shopify or WooCommerce export as sales.
     #[arg(long, conflicts_with = "supplier")]
     sales: bool,
+    /// New items without an ISBN, a format or an author are other goods, such as mugs, and not books.
+    #[arg(long, conflicts_with = "supplier")]
+    goods: bool,
     /// The column with the price for customers, if the file has several prices.
     #[arg(long, value_name = "COLUMN")]
     price_column: Option<String>,
@@ -92,6 +95,8 @@ impl From<AnswerFlags> for Answers {
             has_one_copy: None,
             skip_free: None,
             imports_sales: flags.sales.then_some(true),
+            goods: std::collections::BTreeMap::new(),
+            all_goods: flags.goods,
         }
     }
 }
@@ -165,6 +170,9 @@ pub(super) fn describe(question: &Question) -> String {
         }
         Question::MissingQuantities(books) => ReadingNote::WithoutQuantity(*books).to_string(),
         Question::ZeroPrices(rows) => ReadingNote::FreeBooks(rows.number).to_string(),
+        Question::WithoutIsbn(items) => {
+            ReadingNote::WithoutIsbn(items.values().map(|one| one.number).sum()).to_string()
+        }
         Question::Promotions(books) => {
             format!("Books on sale in this file: {books}. To import their sales, add --sales.")
         }

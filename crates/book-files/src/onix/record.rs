@@ -219,10 +219,7 @@ fn edition(record: &Element) -> String {
 }
 
 fn name(who: &Element) -> String {
-    let turned = || {
-        let inverted = who.says("PersonNameInverted");
-        inverted.split_once(',').map_or_else(|| inverted.to_owned(), |(last, first)| format!("{first} {last}"))
-    };
+    let turned = || people::uninverted(who.says("PersonNameInverted"));
     let parts = || {
         let parts = ["NamesBeforeKey", "PrefixToKey", "KeyNames", "NamesAfterKey", "SuffixToKey"];
         parts.map(|part| who.says(part)).join(" ")

@@ -42,6 +42,10 @@ pub(crate) const COLUMNS: [&str; 28] = [
 ];
 /// Earlier releases ignored these columns. They must not change how the other columns of a file are read.
 pub(super) const LATER_COLUMNS: [&str; 3] = ["translator", "illustrator", "edition"];
+/// The last columns of an export. They are read only under these very names, because other systems mean other things by theirs.
+pub(super) const SALE_COLUMNS: [&str; 3] = ["sale_price", "sale_from", "sale_until"];
+pub(super) const FLAG_COLUMNS: [&str; 2] = ["unfixed_price", "stock_only"];
+
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
 /// The column that only a supplier's list has.
@@ -143,6 +147,8 @@ pub(crate) struct Columns {
     /// others, the first with a value counts.
     cells: Places,
     pub(super) system: Option<&'static System>,
+    /// Whether the file is the shop's own export, whose texts have no markup.
+    pub(super) is_export: bool,
     /// The names of columns that are not imported.
     pub(crate) ignored: Vec<String>,
 }
@@ -180,6 +186,13 @@ impl Columns {
         let former = self.cells.insert(ours, vec![place]).unwrap_or_default();
         self.ignored.extend(former.into_iter().map(|place| header[place].clone()));
         self.ignored.retain(|name| *name != header[place]);
+    }
+
+    fn with_last(mut self, header: &[String]) -> Self {
+        for (ours, place) in last_columns(header) {
+            self.add(ours, place);
+        }
+        self
     }
 
     /// Checks that books can be found again, and that there is something to import.
@@ -249,7 +262,7 @@ impl Mapping {
                 self.change_columns(&mut columns, header)?;
                 columns.checked(header).map_err(|error| Message::AsExport(system.name.into(), Box::new(error)))
             }
-            None if self.names.is_empty() => by_usual_names(header, availability)?.checked(header),
+            None if self.names.is_empty() => by_usual_names(header, availability)?.with_last(header).checked(header),
             None => {
                 let mut columns = self.mapped(header)?;
                 // Without the column, every title would count as available.
@@ -266,7 +279,7 @@ impl Mapping {
                         columns.cells.entry(ours).or_insert(vec![place]);
                     }
                 }
-                columns.checked(header)
+                if self.is_complete() { columns } else { columns.with_last(header) }.checked(header)
             }
         }
     }
@@ -321,13 +334,21 @@ impl Mapping {
     }
 }
 
+/// Finds the columns of sales and flags. A column `sale_price` without our others is another system's.
+fn last_columns(header: &[String]) -> Vec<(&'static str, usize)> {
+    let find = |ours: &'static str| Some((ours, header.iter().position(|name| same(name, ours))?));
+    let sale: Option<Vec<_>> = SALE_COLUMNS.into_iter().map(find).collect();
+    sale.into_iter().flatten().chain(FLAG_COLUMNS.into_iter().filter_map(find)).collect()
+}
+
 fn same(one: &str, other: &str) -> bool {
     one.trim().to_lowercase() == other.trim().to_lowercase()
 }
 
 /// Finds the columns without a mapping. Unknown ones are ignored, unless the file would lack a field without them.
 fn by_usual_names(header: &[String], availability: Option<usize>) -> Result<Columns, Message> {
-    let named = || (0..header.len()).filter(|place| !folded(&header[*place]).is_empty());
+    let last: Vec<usize> = last_columns(header).into_iter().map(|(_, place)| place).collect();
+    let named = || (0..header.len()).filter(|place| !folded(&header[*place]).is_empty() && !last.contains(place));
     // Only a file with our own names has our ids. Other systems number their books too.
     let is_export = COLUMNS
         .iter()
@@ -343,7 +364,7 @@ fn by_usual_names(header: &[String], availability: Option<usize>) -> Result<Colu
             None => unknown.push(header[place].trim()),
         }
     }
-    let mut columns = Columns::default();
+    let mut columns = Columns { is_export, ..Columns::default() };
     for (ours, mut places) in found {
         places.sort_unstable();
         if let [(first, place), (second, _), ..] = places.as_slice()

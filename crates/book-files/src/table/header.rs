@@ -24,6 +24,15 @@ impl Header {
     pub(super) fn names(&self) -> Vec<String> {
         self.row.cells.iter().map(|name| name.trim().to_owned()).collect()
     }
+
+    /// Whether the table lists a till's sales. `rows` are its first ones, of which a total has too few cells to count.
+    pub(super) fn is_from_till(&self, rows: impl Iterator<Item = Row>) -> bool {
+        let filled = |row: &Row| row.cells.iter().filter(|cell| !cell.trim().is_empty()).count();
+        let rows: Vec<Row> = rows.collect();
+        let most = rows.iter().map(filled).max().unwrap_or(0);
+        let rows: Vec<Row> = rows.into_iter().filter(|row| 2 * filled(row) > most).collect();
+        crate::till_file::is_from_till(&self.names(), &rows)
+    }
 }
 
 /// Finds the delimiter and the header in the beginning of a text.

@@ -1,6 +1,7 @@
-//! Reads the promotions in the export of another shop.
+//! Reads the promotions in the export of a shop.
 //!
 //! WooCommerce has the regular price, and the sale price beside it. Shopify has the reduced price, and the regular one beside it.
+//! Our own export is like WooCommerce's, but has the moments at which a promotion begins and ends, and needs no question.
 
 use super::products::cell;
 use super::row::Layout;
@@ -10,7 +11,7 @@ use domain::Money;
 use domain::calendar::Date;
 use domain::message::RowRemark;
 use domain::money::{check_price, smallest_coin};
-use domain::promotion::{Days, Promotion, PromotionRules};
+use domain::promotion::{Days, Promotion, PromotionRules, parse_moment};
 use stock::Fields;
 use wire::import::Question;
 
@@ -40,6 +41,10 @@ impl PromotionColumns {
         let columns = &layout.columns;
         let price = book.fields.cost.filter(|_| columns.has("sale_price") || columns.has("regular_price"))?;
         let promotion = self.promotion(row, layout, &book.fields, price);
+        if columns.system.is_none() {
+            book.fields.sale = promotion.as_ref().ok().copied().flatten().map(|(_, promotion)| Some(promotion));
+            return promotion.err();
+        }
         self.promotions += u64::from(matches!(promotion, Ok(Some(_))));
         if self.answer != Some(true) || self.rules.is_none() {
             let ignored = cell(row, columns, "sale_price");
@@ -72,15 +77,22 @@ impl PromotionColumns {
         if regular <= reduced {
             return Ok(None);
         }
-        let day = |name| text(name).map(|text| day(text, layout)).transpose();
+        if reduced.is_zero() {
+            return Err(RowRemark::ZeroSalePrice);
+        }
+        let moment = |name| text(name).and_then(parse_moment).filter(|_| layout.columns.system.is_none());
+        let day = |name| text(name).filter(|_| moment(name).is_none()).map(|text| day(text, layout)).transpose();
         let days = Days { first: day("sale_from")?, last: day("sale_until")? };
         // No export says what the book has cost in the last 30 days, so where that matters, pages strike nothing out.
         let promotion = rules.promotion(reduced, days, reduced, smallest_coin(&self.currency), self.now_ms);
+        let from_ms = moment("sale_from").filter(|from_ms| self.now_ms < *from_ms).or(promotion.from_ms);
+        let promotion = Promotion { from_ms, until_ms: moment("sale_until").or(promotion.until_ms), ..promotion };
         if promotion.has_ended(self.now_ms) {
             return Ok(None);
         }
         let book = Fields { cost: Some(regular), ..fields.clone() }.to_book();
-        if reduced < rules.cap.lowest_price(&book, smallest_coin(&self.currency)) {
+        // A book of the shop may have got its fixed price during its promotion, whose limit then raises the price.
+        if !layout.columns.is_export && reduced < rules.cap.lowest_price(&book, smallest_coin(&self.currency)) {
             return Err(RowRemark::SaleOfFixedPrice);
         }
         Ok(Some((regular, promotion)))

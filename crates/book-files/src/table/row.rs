@@ -7,6 +7,7 @@ use super::{inventory, products};
 use crate::optional::{self, Taken};
 use crate::values::{DateOrder, series};
 use crate::{FiledBook, Found, MAX_PLACE, Wrong, availability, markup, source, values};
+use domain::book_field::{BookField, MAX_DESCRIPTION};
 use domain::calendar::Date;
 use domain::code::Code;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
@@ -106,7 +107,7 @@ impl<'a> Row<'a> {
             published: self.optional("published", |text| optional::date(text, || *layout.date_order)),
             format: self
                 .optional("format", optional::format)
-                .or_else(|| optional::format(self.cell_or_attribute("edition")?).0),
+                .or_else(|| optional::format(self.cell_or_attribute("edition").filter(|_| !self.is_exported())?).0),
             description: self.optional("description", optional::description),
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
@@ -118,14 +119,58 @@ impl<'a> Row<'a> {
             shelf: self.optional("shelf", |text| optional::short(text, MAX_SHELF)),
             condition,
             condition_note: self.noted("condition_note", values::condition_note(dealer_s_grade.flatten(), note)),
+            unfixed_price: self.optional("unfixed_price", optional::flag),
+            stock_only: self.optional("stock_only", optional::flag),
             ..Fields::default()
         };
+        let fields = self.exported_texts(fields);
         // Of a list of addresses, the first counts.
         let cover =
             self.optional("cover", |text| optional::short(text.split(", http").next().unwrap_or(text), MAX_PLACE));
         let units = self.units()?;
         let former_sku = self.sku_after_apostrophe().map(|_| markup::line_of(self.get("sku")));
         Ok(FiledBook { id, fields, units, cover, former_sku, ..FiledBook::default() })
+    }
+
+    /// Whether the shop has exported this row. Its texts then mean what they say, also `<br>` and `none`.
+    fn is_exported(&self) -> bool {
+        self.columns.is_export && self.cell("id").is_some()
+    }
+
+    /// Replaces the texts of an exported row by its cells, as far as staff could have typed them.
+    fn exported_texts(&mut self, mut fields: Fields) -> Fields {
+        if !self.is_exported() {
+            return fields;
+        }
+        for (field, text) in [
+            (BookField::Title, &mut fields.title),
+            (BookField::Subtitle, &mut fields.subtitle),
+            (BookField::Series, &mut fields.series),
+            (BookField::Volume, &mut fields.volume),
+            (BookField::Authors, &mut fields.authors),
+            (BookField::Translator, &mut fields.translator),
+            (BookField::Illustrator, &mut fields.illustrator),
+            (BookField::Edition, &mut fields.edition),
+            (BookField::Topic, &mut fields.topic),
+            (BookField::Publisher, &mut fields.publisher),
+            (BookField::Sku, &mut fields.sku),
+            (BookField::Supply, &mut fields.supply),
+            (BookField::Shelf, &mut fields.shelf),
+            (BookField::Manufacturer, &mut fields.manufacturer),
+            (BookField::ConditionNote, &mut fields.condition_note),
+            (BookField::Description, &mut fields.description),
+        ] {
+            let cell = self.columns.places(field.name()).first().map_or("", |place| &self.cells[*place]);
+            let (exported, fits) = match field.max_chars() {
+                Some(most) => (markup::line(cell), cell.chars().count() <= most),
+                None => (optional::lines(cell), cell.len() <= MAX_DESCRIPTION),
+            };
+            if fits && !exported.trim().is_empty() && (field != BookField::Topic || topic::is_whole(&exported)) {
+                *text = Some(exported);
+                self.lost.retain(|(name, _)| *name != self.columns.field_name(field.name()));
+            }
+        }
+        fields
     }
 
     fn authors(&mut self) -> Option<String> {
@@ -253,7 +298,7 @@ impl<'a> Row<'a> {
             self.lost.push(self.bad("isbn", RowRemark::SecondNumber(barcode.into()).into()));
         }
         match sku.or(barcode.map(String::from)) {
-            Some(sku) if isbn.is_none() && sku.len() >= 13 && sku.parse::<Isbn>().is_ok() => {
+            Some(sku) if isbn.is_none() && !self.is_exported() && sku.len() >= 13 && sku.parse::<Isbn>().is_ok() => {
                 Ok((sku.parse().ok(), None))
             }
             Some(sku) if sku.chars().count() > MAX_SKU => {

@@ -345,6 +345,94 @@ fn an_export_is_read_back_unchanged_and_is_safe_in_a_spreadsheet() {
     assert!(!exported(&[], ExportOptions { units: false, semicolons: false }).contains("units"));
 }
 
+/// Returns a book whose details are made of pieces that files treat specially. Staff could have typed each of them.
+fn odd_book(id: u32, below: &mut impl FnMut(usize) -> usize) -> ItemState {
+    use wire::book::Detail;
+    const PIECES: [&str; 30] = [
+        "<br>",
+        "&amp;",
+        "<b>x</b>",
+        "none",
+        "NULL",
+        "n/a",
+        "=\"1\"",
+        "'",
+        "'12",
+        "-",
+        "@a",
+        "+1",
+        ";",
+        ",",
+        "\"",
+        " > ",
+        " ; ",
+        "\\,",
+        "\\n",
+        "\n",
+        "\r\n",
+        "\t",
+        " ",
+        "é",
+        "Paperback",
+        "9780306406157",
+        "Vol. 2",
+        "Lee, Ann",
+        "very good",
+        "|",
+    ];
+    let texts: [fn(String) -> Detail; 16] = [
+        Detail::Title,
+        Detail::Subtitle,
+        Detail::Series,
+        Detail::Volume,
+        Detail::Authors,
+        Detail::Translator,
+        Detail::Illustrator,
+        Detail::Edition,
+        Detail::Topic,
+        Detail::Publisher,
+        Detail::Sku,
+        Detail::Supply,
+        Detail::Shelf,
+        Detail::Manufacturer,
+        Detail::ConditionNote,
+        Detail::Description,
+    ];
+    let mut details: Vec<Detail> =
+        texts.map(|detail| detail((0..below(4)).map(|_| PIECES[below(PIECES.len())]).collect())).into();
+    details.extend([Detail::UnfixedPrice(below(2) == 0), Detail::StockOnly(below(2) == 0)]);
+    details.push(Detail::Year([None, Some(98), Some(-400), Some(1999)][below(4)]));
+    let mut fields = stock::Fields { title: Some("T".into()), cost: "12.50".parse().ok(), ..stock::Fields::default() };
+    let sales = ["8.50", "8 until 2031-01-01T05:00:00Z", "9 from 2030-01-01T05:00:00Z"];
+    fields.sale = sales.get(below(6)).map(|sale| sale.parse().ok());
+    for detail in details {
+        fields = crate::changed_fields(vec![detail], &fields.to_book()).unwrap_or_default().or(fields);
+    }
+    ItemState { id: ItemId(id), ..fields.to_book() }
+}
+
+#[test]
+fn odd_books_survive_an_export() {
+    let mut seed: u64 = 117;
+    let mut below = |bound: usize| {
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        usize::try_from(seed >> 33).expect("31 bits") % bound
+    };
+    let (zone, cap) = (domain::calendar::Zone::UTC, domain::promotion::DiscountCap(None));
+    let promotion_rules = Some(domain::promotion::PromotionRules { zone, cap, needs_prior_price: false });
+    let reading = ReadOptions { promotion_rules, ..ReadOptions::default() };
+    for id in 1..=600 {
+        let book = odd_book(id, &mut below);
+        let form = ExportOptions { units: false, semicolons: id % 2 == 0 };
+        let file = exported(std::slice::from_ref(&book), form);
+        let read = read_with(&file, &reading);
+        assert_eq!(read.bad, [], "{file}");
+        assert_eq!(read.books[0].fields.differing_from(&book), stock::Fields::default(), "{file}");
+        let in_new_shop = ItemState { id: book.id, ..read.books[0].fields.to_book() };
+        assert_eq!(exported(&[in_new_shop], form), file);
+    }
+}
+
 prop_compose! {
     fn table()(titles in proptest::collection::vec("[a-z,\"é]{1,6}", 1..6)) -> String {
         let mut to = csv::Writer::from_writer(Vec::new());

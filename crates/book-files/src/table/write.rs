@@ -1,8 +1,9 @@
 //! Writes books as CSV files that spreadsheets open right, and that an import takes back unchanged.
 
-use super::columns::COLUMNS;
+use super::columns::{COLUMNS, FLAG_COLUMNS, SALE_COLUMNS};
 use crate::FiledBook;
 use domain::csv::{BYTE_ORDER_MARK, Dialect, isbn_cell};
+use domain::promotion::moment_text;
 use domain::{BookField, ItemState, Money};
 use std::io::{self, BufWriter, Write};
 
@@ -20,7 +21,11 @@ impl ExportOptions {
     }
 
     fn columns(self) -> impl Iterator<Item = &'static str> {
-        COLUMNS.into_iter().filter(move |column| self.units || *column != "units")
+        COLUMNS
+            .into_iter()
+            .filter(move |column| self.units || *column != "units")
+            .chain(SALE_COLUMNS)
+            .chain(FLAG_COLUMNS)
     }
 
     pub fn header(self) -> String {
@@ -29,7 +34,14 @@ impl ExportOptions {
 
     pub fn row(self, state: &ItemState, units: u64) -> String {
         let book = FiledBook { units: Some(units), ..FiledBook::from_state(state) };
+        let sale = state.sale.value;
+        let flag = |is_set| if is_set { "yes".into() } else { String::new() };
         self.dialect().row(self.columns().map(|column| match column {
+            "sale_price" => sale.map(|sale| self.dialect().number(&price(sale.price))).unwrap_or_default(),
+            "sale_from" => sale.and_then(|sale| sale.from_ms).map(moment_text).unwrap_or_default(),
+            "sale_until" => sale.and_then(|sale| sale.until_ms).map(moment_text).unwrap_or_default(),
+            "unfixed_price" => flag(state.unfixed_price.value),
+            "stock_only" => flag(state.stock_only.value),
             "price" => self.dialect().number(&cell(&book, column)),
             "isbn" => isbn_cell(book.fields.isbn),
             column => cell(&book, column),

@@ -1,15 +1,17 @@
 //! The columns of a till's sales file.
-//!
-//! Square's are those of its report "Item Sales", exported as "Detail CSV", in files from 2024 to 2026. Its glossary says that
-//! `Net Sales` is after discounts and without tax, also where prices include tax (<https://squareup.com/help/au/en/article/5200>).
 
-use crate::plain_table::position;
+use super::systems::System;
+use super::times::time_of_day;
+use crate::plain_table::{cell, position, words};
+use crate::source::Row;
 use serde::{Deserialize, Serialize};
 
 /// The fewest columns that make a table of sales: receipt, date, code, quantity and price.
 pub(super) const REQUIRED: usize = 5;
 
 const NET_SALES: &str = "Net Sales";
+/// The only chosen column that a file may lack.
+pub(super) const SQUARE_BARCODE: &str = "GTIN";
 
 /// Names that no list of stock has.
 const RECEIPT: &[&str] = &[
@@ -51,8 +53,18 @@ const NAME: &[&str] = &[
 ];
 const QUANTITY: &[&str] =
     &["qty", "quantity", "qtysold", "quantitysold", "unitssold", "itemssold", "units", "menge", "anzahl"];
+const FOREIGN_QUANTITY: &[&str] =
+    &["quantite", "qte", "cantidad", "quantita", "quantidade", "aantal", "antal", "stuck"];
+/// How words begin in the names of columns with the times of a book or its record, and not of a sale.
+const RECORD: &[&str] = &[
+    "updat", "modif", "chang", "edit", "last", "creat", "added", "enter", "list", "import", "export", "sync", "count",
+    "scan", "receiv", "publi", "releas", "avail", "expect", "embargo", "start", "end", "from", "until", "durat",
+    "length", "running", "ander", "geander", "letzt", "aktualis", "erstell", "angelegt", "erfass", "stand", "erschein",
+    "dauer", "laufzeit", "ajout", "maj",
+];
 const PRICE: &[&str] = &["unitprice", "priceeach", "price", "einzelpreis", "preis"];
 const TOTAL: &[&str] = &["linetotal", "netsales", "nettotal", "gesamtpreis", "positionssumme"];
+const DISCOUNT: &[&str] = &["discount", "discounts", "linediscount", "rabatt"];
 
 /// The name of each column in a file; empty if the file lacks it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,7 +74,7 @@ pub struct TillColumns {
     /// The day, with or without the time.
     pub date: String,
     pub time: String,
-    /// One of these two is enough.
+    /// One of these three is enough.
     pub barcode: String,
     pub sku: String,
     pub name: String,
@@ -71,23 +83,15 @@ pub struct TillColumns {
     pub price: String,
     /// The price of all copies of the line.
     pub total: String,
+    /// The discount on the line, if the amount doesn't have it yet.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub discount: String,
+    /// The tax, if the amount doesn't have it yet. It is for one copy if the amount is.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub tax: String,
 }
 
 impl TillColumns {
-    pub(super) fn square() -> Self {
-        Self {
-            receipt: "Transaction ID".into(),
-            date: "Date".into(),
-            time: "Time".into(),
-            barcode: "GTIN".into(),
-            sku: "SKU".into(),
-            name: "Item".into(),
-            quantity: "Qty".into(),
-            price: String::new(),
-            total: NET_SALES.into(),
-        }
-    }
-
     /// Whether a line has the same key with these other columns.
     pub fn gives_same_keys(&self, other: &Self) -> bool {
         let has_same_code = self.sku == other.sku && self.barcode == other.barcode;
@@ -106,23 +110,42 @@ impl TillColumns {
             name: name(NAME),
             quantity: name(QUANTITY),
             price: name(PRICE),
+            discount: if name(TOTAL).is_empty() { name(DISCOUNT) } else { String::new() },
             total: name(TOTAL),
+            tax: String::new(),
         }
     }
 
     /// The names that are not empty.
     pub fn chosen(&self) -> impl Iterator<Item = &str> {
-        let Self { receipt, date, time, barcode, sku, name, quantity, price, total } = self;
-        let names = [receipt, date, time, barcode, sku, name, quantity, price, total];
+        let Self { receipt, date, time, barcode, sku, name, quantity, price, total, discount, tax } = self;
+        let names = [receipt, date, time, barcode, sku, name, quantity, price, total, discount, tax];
         names.into_iter().map(String::as_str).filter(|name| !name.is_empty())
     }
 }
 
-/// Whether a header is that of a till's sales, be it by receipt or summed up by article.
-pub(crate) fn is_from_till(header: &[String]) -> bool {
+/// Whether a table lists a till's sales, be it by receipt or summed up by article. `rows` are its first ones.
+pub(crate) fn is_from_till(header: &[String], rows: &[Row]) -> bool {
     let has = |names: &[&str]| position(header, names).is_some();
     let has_receipts = has(RECEIPT) && has(DATE) || has(DOCUMENT) && has(TIME);
-    has(QUANTITY) && (has_receipts || has(&["netsales", "grosssales"]))
+    let is_named = has(QUANTITY) && (has_receipts || has(&["netsales", "grosssales"]));
+    is_named
+        || System::recognise(header).is_some()
+        || has(&[QUANTITY, FOREIGN_QUANTITY].concat()) && has_times(header, rows)
+}
+
+/// Whether each row has a time of day, other than that at which a list of stock was made or changed.
+fn has_times(header: &[String], rows: &[Row]) -> bool {
+    let is_about_record =
+        |name: &String| words(name).iter().any(|word| RECORD.iter().any(|part| word.starts_with(part)));
+    let has_time = |place: usize| {
+        let mut times = rows.iter().map(|row| time_of_day(&cell(row, Some(place))));
+        let first =
+            times.next().flatten().filter(|_| rows.iter().all(|row| time_of_day(&cell(row, Some(place))).is_some()));
+        // A database writes midnight for a day, and the time of the export into all its rows.
+        first.is_some_and(|first| first != [0; 3] && (rows.len() < 10 || times.any(|time| time != Some(first))))
+    };
+    header.iter().enumerate().any(|(place, name)| !is_about_record(name) && has_time(place))
 }
 
 /// Where the columns are in a file.
@@ -138,9 +161,12 @@ pub(super) struct Places {
     pub(super) amount: usize,
     /// Whether the amount is that of all copies.
     pub(super) is_total: bool,
-    /// The tax that the amount lacks, and whether the row is a payment or a refund. Square's files have these.
     pub(super) tax: Option<usize>,
-    pub(super) event: Option<usize>,
+    pub(super) discount: Option<usize>,
+    /// Only known tills have these. See `systems`.
+    pub(super) receipt_discount: Option<usize>,
+    pub(super) receipt_subtotal: Option<usize>,
+    pub(super) row_type: Option<usize>,
 }
 
 impl Places {
@@ -148,9 +174,8 @@ impl Places {
     pub(super) fn find(columns: &TillColumns, header: &[String]) -> Option<Self> {
         let place =
             |name: &str| header.iter().position(|own| !name.is_empty() && own.eq_ignore_ascii_case(name.trim()));
-        let is_square = *columns == TillColumns::square();
-        // Square has added the column GTIN only lately.
-        let is_complete = columns.chosen().all(|name| place(name).is_some() || is_square && name == columns.barcode);
+        let is_complete =
+            columns.chosen().all(|name| place(name).is_some() || name == SQUARE_BARCODE && !columns.sku.is_empty());
         let is_total = !columns.total.is_empty();
         let places = Self {
             width: header.len(),
@@ -163,9 +188,19 @@ impl Places {
             quantity: place(&columns.quantity)?,
             amount: place(if is_total { &columns.total } else { &columns.price })?,
             is_total,
-            tax: place("Tax").filter(|_| columns.total.eq_ignore_ascii_case(NET_SALES)),
-            event: place("Event Type"),
+            tax: place(&columns.tax).or(place("Tax").filter(|_| columns.total.eq_ignore_ascii_case(NET_SALES))),
+            discount: place(&columns.discount),
+            receipt_discount: None,
+            receipt_subtotal: None,
+            row_type: None,
         };
-        (is_complete && places.barcode.or(places.sku).is_some()).then_some(places)
+        (is_complete && places.barcode.or(places.sku).or(places.name).is_some()).then_some(places)
+    }
+
+    pub(super) fn all(&self) -> Vec<usize> {
+        let Self { receipt, date, time, barcode, sku, name, quantity, amount, tax, discount, .. } = *self;
+        let optional =
+            [time, barcode, sku, name, tax, discount, self.receipt_discount, self.receipt_subtotal, self.row_type];
+        optional.into_iter().flatten().chain([receipt, date, quantity, amount]).collect()
     }
 }

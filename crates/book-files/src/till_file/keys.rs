@@ -30,15 +30,13 @@ impl Lines {
         self.rows_of_current.clear();
     }
 
-    pub(super) fn add(&mut self, TillRow { day, line }: TillRow) {
+    pub(super) fn add(&mut self, TillRow { day, line, .. }: TillRow) {
         let receipt = (day, comparable(&line.receipt).to_owned());
         if self.current.as_ref() != Some(&receipt) {
             self.end_receipt();
             self.current = Some(receipt.clone());
         }
-        // The SKU, if there is one: a till may begin to export barcodes later.
-        let code = comparable(line.codes().last().unwrap_or(&line.name)).to_lowercase();
-        let article = ((day, receipt.1, line.is_return), code);
+        let article = ((day, receipt.1, line.is_return), code(&line));
         let details = (line.until_ms, line.copies, line.price.cents());
         let rows = self.rows_of_current.entry((article.clone(), details)).or_default();
         *rows += 1;
@@ -48,16 +46,39 @@ impl Lines {
     /// Returns the lines, the oldest first.
     pub(super) fn finish(self) -> Vec<TillLine> {
         let mut lines = Vec::new();
-        for (((day, receipt, is_return), code), rows) in self.articles {
-            // The price is no part of the key, so that choosing another column for it repeats no sale.
+        for (((day, ..), _), rows) in self.articles {
             for (place, line) in rows.into_values().flat_map(parts).enumerate() {
-                let hash = blake3::hash(format!("{receipt}\n{code}\n{is_return}\n{place}").as_bytes()).to_hex();
-                lines.push(TillLine { key: format!("{day}-{}", &hash[..16]), ..line });
+                lines.push(TillLine { key: key(&day.to_string(), &line, &place.to_string()), ..line });
             }
         }
         lines.sort_by_key(|line| line.at_ms);
         lines
     }
+}
+
+/// The SKU, if there is one: a till may begin to export barcodes later.
+fn code(line: &TillLine) -> String {
+    comparable(line.codes().last().unwrap_or(&line.name)).to_lowercase()
+}
+
+/// The price is no part of a key, so that choosing another column for it repeats no sale.
+fn key(day: &str, line: &TillLine, place: &str) -> String {
+    let text = format!("{}\n{}\n{}\n{place}", comparable(&line.receipt), code(line), line.is_return);
+    format!("{day}-{}", &blake3::hash(text.as_bytes()).to_hex()[..16])
+}
+
+fn day_of(line: &TillLine) -> &str {
+    line.key.rsplit_once('-').unwrap_or_default().0
+}
+
+/// Returns the key that a line has after so many others with its day, receipt and article.
+pub fn line_key(line: &TillLine, place: usize) -> String {
+    key(day_of(line), line, &place.to_string())
+}
+
+/// Returns the line that takes a sale back.
+pub fn reversal(sale: &TillLine) -> TillLine {
+    TillLine { key: key(day_of(sale), sale, &sale.key), is_return: true, ..sale.clone() }
 }
 
 /// Drops the zeros that a spreadsheet would drop.
@@ -68,5 +89,9 @@ fn comparable(text: &str) -> &str {
 /// Divides a line that has more copies than an order can.
 fn parts(line: TillLine) -> impl Iterator<Item = TillLine> {
     let starts = (0..line.copies).step_by(Quantity::MAX as usize);
-    starts.map(move |start| TillLine { copies: (line.copies - start).min(Quantity::MAX), ..line.clone() })
+    starts.map(move |start| TillLine {
+        copies: (line.copies - start).min(Quantity::MAX),
+        rest_cents: if start == 0 { line.rest_cents } else { 0 },
+        ..line.clone()
+    })
 }

@@ -3,12 +3,11 @@
 use super::DateOrder;
 use super::columns::Places;
 use super::times::{self, RowTime};
-use crate::plain_table::plain;
+use crate::plain_table::{cell, words};
 use crate::source::Row;
 use crate::values::{self, currency};
 use domain::calendar::{Date, Zone};
 use domain::code::Code;
-use domain::money::round_price;
 use domain::till::TillLine;
 use domain::{DAY_MS, Money};
 
@@ -18,6 +17,9 @@ const MAX_COPIES: u32 = 9_999;
 const MAX_AHEAD_MS: u64 = DAY_MS;
 /// Maximum bytes that are kept of a cell, because a question stores its line.
 const MAX_BYTES: usize = 120;
+
+const DISCOUNT_WORDS: [&str; 9] =
+    ["discount", "coupon", "rabatt", "nachlass", "remise", "reduction", "descuento", "sconto", "korting"];
 
 /// What a file does not say itself.
 #[derive(Clone, Debug)]
@@ -45,39 +47,96 @@ pub enum RowFault {
     Currency(String),
 }
 
-/// A line that has no key yet. It may have more copies than an order can.
+/// A line that has no key and no price yet. It may have more copies than an order can.
 pub(super) struct TillRow {
     pub(super) day: Date,
     pub(super) line: TillLine,
+    /// What all its copies have cost, and the discount that this is after.
+    pub(super) cents: u64,
+    pub(super) discount_cents: u64,
 }
 
-/// Returns `None` for a row that has no code and is no sale, such as the day's total.
-pub(super) fn read(row: &Row, places: &Places, options: &RowOptions<'_>) -> Result<Option<TillRow>, RowFault> {
+/// What the first row of a receipt says about all of it.
+#[derive(Clone, Copy)]
+pub(super) struct ReceiptDiscount {
+    pub(super) cents: u64,
+    pub(super) subtotal_cents: Option<u64>,
+}
+
+impl TillRow {
+    /// Whether it is no article, but a discount on the others.
+    pub(super) fn is_discount(&self) -> bool {
+        is_discount(&self.line.barcode, &self.line.sku, &self.line.name)
+    }
+
+    pub(super) fn is_tip(&self) -> bool {
+        self.line.bare_name().is_some_and(|name| name.eq_ignore_ascii_case("tip"))
+    }
+}
+
+/// A book may have such a word in its title, but then it has a code without one.
+fn is_discount(barcode: &str, sku: &str, name: &str) -> bool {
+    let text = if sku.is_empty() { name } else { sku };
+    barcode.is_empty() && words(text).iter().any(|word| DISCOUNT_WORDS.contains(&word.as_str()))
+}
+
+/// Whether a row has an article with a negative quantity.
+pub(super) fn takes_goods_back(row: &Row, places: &Places) -> bool {
+    let [barcode, sku, name] = [places.barcode, places.sku, places.name].map(|place| cell(row, place));
+    without_sign(&cell(row, Some(places.quantity))).0 && is_article(row, places) && !is_discount(&barcode, &sku, &name)
+}
+
+/// Lightspeed has a row for each receipt and each payment too.
+fn is_article(row: &Row, places: &Places) -> bool {
+    places.row_type.is_none() || words(&cell(row, places.row_type)).contains(&"line".into())
+}
+
+pub(super) fn receipt_discount(first_row: &Row, places: &Places, currency: &str) -> ReceiptDiscount {
+    let cents = |place| amount(&cell(first_row, place), currency).ok().map(|(_, cents)| cents);
+    ReceiptDiscount {
+        cents: cents(places.receipt_discount).unwrap_or(0),
+        subtotal_cents: cents(places.receipt_subtotal),
+    }
+}
+
+/// Returns `None` for a row that has no code and is no sale, such as a payment or the day's total.
+pub(super) fn read(
+    row: &Row,
+    places: &Places,
+    is_return: bool,
+    options: &RowOptions<'_>,
+) -> Result<Option<TillRow>, RowFault> {
+    if !is_article(row, places) {
+        return Ok(None);
+    }
     let has_stray_cells = row.cells.iter().skip(places.width).any(|cell| !cell.trim().is_empty());
     if has_stray_cells || !row.whole && row.cells.len() < places.width {
         return Err(RowFault::Width);
     }
     let cell = |place: Option<usize>| {
-        let text = place.and_then(|place| row.cells.get(place)).map(|cell| plain(cell)).unwrap_or_default();
+        let text = cell(row, place);
         text[..text.floor_char_boundary(MAX_BYTES)].replace(char::is_control, " ")
     };
-    let codes = [code(&cell(places.barcode))?, code(&cell(places.sku))?];
-    if codes.iter().all(String::is_empty)
-        && [places.receipt, places.date].iter().any(|place| cell(Some(*place)).is_empty())
+    let [barcode, sku] = [code(&cell(places.barcode))?, code(&cell(places.sku))?];
+    let line = TillLine { barcode, sku, name: cell(places.name), is_return, ..TillLine::default() };
+    let lacks = |place: usize| cell(Some(place)).is_empty();
+    let lacks_quantity = lacks(places.quantity) && !is_discount("", "", &line.name);
+    if line.codes().next().is_none()
+        && (lacks_quantity || [places.receipt, places.date, places.amount].into_iter().any(lacks))
     {
         return Ok(None);
     }
-    read_sale(codes, cell, places, options).map(Some)
+    read_sale(line, cell, places, options).map(Some)
 }
 
 fn read_sale(
-    [barcode, sku]: [String; 2],
+    mut line: TillLine,
     cell: impl Fn(Option<usize>) -> String,
     places: &Places,
     options: &RowOptions<'_>,
 ) -> Result<TillRow, RowFault> {
-    let receipt = number(&cell(Some(places.receipt)))?;
-    if receipt.is_empty() {
+    line.receipt = number(&cell(Some(places.receipt)))?;
+    if line.receipt.is_empty() {
         return Err(RowFault::NoReceipt);
     }
     let (date, time) = (cell(Some(places.date)), cell(places.time));
@@ -87,32 +146,35 @@ fn read_sale(
     if at_ms > options.now_ms + MAX_AHEAD_MS {
         return Err(RowFault::Future(written()));
     }
+    (line.at_ms, line.until_ms) = (at_ms, until_ms);
 
     let (is_refunded, mut cents) = amount(&cell(Some(places.amount)), options.currency)?;
-    if !options.is_tax_added && !cell(places.tax).is_empty() {
-        cents += amount(&cell(places.tax), options.currency)?.1;
+    let optional_cents = |place| match cell(place).as_str() {
+        "" => Ok(0),
+        text => amount(text, options.currency).map(|(_, cents)| cents),
+    };
+    if !options.is_tax_added {
+        cents += optional_cents(places.tax)?;
     }
-    let quantity = cell(Some(places.quantity));
-    let (is_negative, digits) = without_sign(&quantity);
-    let is_return = is_negative || is_refunded || cell(places.event).eq_ignore_ascii_case("refund");
-    let name = cell(places.name);
-    let price = Money::default();
-    let mut line =
-        TillLine { key: String::new(), receipt, at_ms, until_ms, barcode, sku, name, copies: 1, price, is_return };
-    match copies(&digits) {
-        Some(copies @ 1..=MAX_COPIES) => line.copies = copies,
-        // Goods by weight, and refunds of an amount, move no copy.
-        Some(0) => (line.barcode, line.sku) = Default::default(),
-        None if !line.is_book() && digits.replace(',', ".").parse::<f64>().is_ok_and(f64::is_finite) => {
-            (line.barcode, line.sku) = Default::default();
+    let (is_negative, digits) = without_sign(&cell(Some(places.quantity)));
+    line.is_return |= is_negative || is_refunded;
+    let line = with_copies(line, &digits).ok_or_else(|| RowFault::Quantity(cell(Some(places.quantity))))?;
+    let discount_cents = optional_cents(places.discount)?;
+    let cents = (cents * if places.is_total { 1 } else { u64::from(line.copies) }).checked_sub(discount_cents);
+    let cents = cents.filter(|cents| Money::from_cents(cents / u64::from(line.copies)).is_ok());
+    Ok(TillRow { day, line, cents: cents.ok_or_else(|| RowFault::Price(cell(Some(places.amount))))?, discount_cents })
+}
+
+fn with_copies(line: TillLine, digits: &str) -> Option<TillLine> {
+    let is_weight = || !line.is_book() && digits.replace(',', ".").parse::<f64>().is_ok_and(f64::is_finite);
+    match copies(digits) {
+        Some(copies @ 1..=MAX_COPIES) => Some(TillLine { copies, ..line }),
+        _ if is_discount(&line.barcode, &line.sku, &line.name) => Some(TillLine { copies: 1, ..line }),
+        copies if copies == Some(0) || copies.is_none() && is_weight() => {
+            Some(TillLine { barcode: String::new(), sku: String::new(), copies: 1, moves_no_copy: true, ..line })
         }
-        Some(_) | None => return Err(RowFault::Quantity(quantity)),
+        Some(_) | None => None,
     }
-    let copies = if places.is_total { u64::from(line.copies) } else { 1 };
-    let price =
-        Money::from_cents((cents + copies / 2) / copies).map_err(|_| RowFault::Price(cell(Some(places.amount))))?;
-    line.price = round_price(price, options.currency);
-    Ok(TillRow { day, line })
 }
 
 /// Returns a code in one form, however a spreadsheet has saved it.

@@ -10,10 +10,11 @@ const NOW_MS: u64 = 1_801_440_000_000;
 
 fn read_with(text: &str, is_tax_added: bool) -> TillLines {
     let table = TillTable::read(text.as_bytes()).expect("a table");
-    let columns = table.square_columns().unwrap_or_else(|| table.likely_columns());
+    let columns = table.likely_columns(is_tax_added);
     let zone: Zone = "Europe/Berlin".parse().expect("a zone");
     let date_order = Some(DateOrder::DayFirst);
-    table.lines(&columns, &RowOptions { zone: &zone, currency: "€", is_tax_added, date_order, now_ms: NOW_MS })
+    let filter = table.row_filter(&columns, zone.day(NOW_MS));
+    table.lines(&columns, &filter, &RowOptions { zone: &zone, currency: "€", is_tax_added, date_order, now_ms: NOW_MS })
 }
 
 fn read(rows: &str) -> TillLines {
@@ -37,6 +38,76 @@ fn squares_price_is_after_discounts_and_has_tax_as_the_shop_has() {
     };
     assert_eq!(summary(false), [(2, 963, false), (1, 963, true)]);
     assert_eq!(summary(true), [(2, 900, false), (1, 900, true)]);
+}
+
+/// Returns each line as `receipt code copies total`, with a minus for a return.
+fn summary(file: &str, is_tax_added: bool) -> Vec<String> {
+    let read = read_with(file, is_tax_added);
+    assert_eq!(read.faults, []);
+    let describe = |line: &TillLine| {
+        let (code, sign) = (line.codes().last().unwrap_or(&line.name), if line.is_return { "-" } else { "" });
+        format!("{} {code} {sign}{} {}", line.receipt, line.copies, line.total_cents())
+    };
+    read.lines.iter().map(describe).collect()
+}
+
+#[test]
+fn shopifys_orders_have_their_discounts_once() {
+    let file = "Name,Financial Status,Fulfillment Status,Subtotal,Discount Amount,Created at,Lineitem quantity,Lineitem name,\
+        Lineitem price,Lineitem sku,Cancelled at,Lineitem discount\n\
+        #1,paid,unfulfilled,24.30,5.70,2027-01-04 10:00:00 +0100,2,Emma,10.00,A,,2.00\n\
+        #1,,,,,2027-01-04 10:00:00 +0100,1,Kim,10.00,B,,1.00\n\
+        #1,,,,,2027-01-04 10:00:00 +0100,1,Tip,3.00,,,0.00\n\
+        #2,refunded,fulfilled,20.00,0.00,2027-01-04 11:00:00 +0100,1,Emma,10.00,A,,0.00\n\
+        #2,,,,,2027-01-04 11:00:00 +0100,1,Kim,10.00,B,,0.00\n\
+        #3,paid,fulfilled,10.00,0.00,2027-01-04 12:00:00 +0100,1,Kim,10.00,B,2027-01-04 12:05:00 +0100,0.00\n";
+    assert_eq!(summary(file, false), ["#1 A 2 1620", "#1 B 1 810", "#1 Tip 1 300"]);
+    assert_eq!(read_with(file, false).voided.len(), 3);
+}
+
+#[test]
+fn lightspeeds_receipts_have_rows_of_three_kinds() {
+    let file = "Date,Receipt Number,Line Type,Quantity,Subtotal,Sales Tax,Total,Paid,Details,Status,Sku,Account\n\
+        2027-01-04 10:00:30,7,Sale,2,27.00,2.70,29.70,,3 X Emma + -1 X Discount,CLOSED\n\
+        2027-01-04 10:00:30,7,Sale Line,3.00000,10.00000,1.00000,33,,Emma,,A,\n\
+        2027-01-04 10:00:30,7,Sale Line,-1.00000,3.00000,0.30000,-3.30,,Discount,,vend-discount,\n\
+        2027-01-04 10:00:20,7,Payment,,,,,29.70000,Cash,\n\
+        2027-01-04 11:00:00,8,Sale,1,10.00,1.00,11,,1 X Kim,VOIDED\n\
+        2027-01-04 11:00:00,8,Sale Line,1.00000,10.00000,1.00000,11,,Kim,,B,\n";
+    assert_eq!([summary(file, false), summary(file, true)], [["7 A 3 2970"], ["7 A 3 2700"]]);
+}
+
+#[test]
+fn other_known_tills_give_what_was_paid() {
+    let shopify = "Day,Order name,Product title,Product variant SKU,Net items sold,Net sales,Taxes,Total sales\n\
+        2027-01-04,#4,Emma,A,2,20.00,1.40,21.40\n";
+    assert_eq!([summary(shopify, false), summary(shopify, true)], [["#4 A 2 2140"], ["#4 A 2 2000"]]);
+    let sumup = "Date,Type,Réf. transaction,Quantité,Description,SKU,Prix avant réduction,Prix (TTC)\n\
+        7 août 2026 15:02,Vente,T1,3,Emma,A,12,\"10,00\"\n12 déc. 2026 10:12,Remboursement,T2,1,Emma,A,4,4\n";
+    assert_eq!(summary(sumup, false), ["T1 A 3 1000", "T2 A -1 400"]);
+    let zettle = "Detailed sales report\nDate,Time,Receipt number,Name,Quantity,Price (EUR),Final price (EUR),SKU,Barcode\n\
+        46391.5,46391.5,17.0,Emma,2.0,20.0,18.0,A,\n";
+    assert_eq!(summary(zettle, false), ["17 A 2 1800"]);
+}
+
+#[test]
+fn a_refunded_sale_counts_if_its_return_has_a_row() {
+    let file = |rows: &str| format!("Receipt,Date,SKU,Qty,Price,Status\n1,2027-01-04,A,1,9,Refunded\n{rows}");
+    assert_eq!(summary(&file(""), false), [""; 0]);
+    assert_eq!(summary(&file("2,2027-01-05,A,-1,9,Paid\n"), false), ["1 A 1 900", "2 A -1 900"]);
+}
+
+#[test]
+fn a_quantity_and_a_time_on_each_row_are_sales() {
+    let is_sales = |file: &str| {
+        let books = crate::Books::read(file.as_bytes(), &crate::ReadOptions::default());
+        books.is_err_and(|error| error.message().is_about_till_file())
+    };
+    assert!(is_sales("Wann;Menge;Beschreibung;SKU;Preis\n04.01.2027, 10:05;2;Emma;A;21,40\n;2;;;\n"));
+    assert!(is_sales("sku,qty,price,heure\nA,1,9,10:05\nB,1,9,2:15 PM\n"));
+    assert!(!is_sales("sku,qty,price,Last updated\nA,1,9,2027-01-04 10:05\n"));
+    assert!(!is_sales("sku,qty,price,date\nA,1,9,2027-01-04 00:00:00\n"));
+    assert!(!is_sales("sku,qty,price,title\nA,1,9,4:50 from Paddington\n"));
 }
 
 #[test]
@@ -134,7 +205,7 @@ fn bad_rows_name_their_cell() {
 
 #[test]
 fn tells_sales_from_stock() {
-    let is_sales = |header: &str| is_from_till(&header.trim().split(',').map(String::from).collect::<Vec<_>>());
+    let is_sales = |header: &str| is_from_till(&header.trim().split(',').map(String::from).collect::<Vec<_>>(), &[]);
     assert!(is_sales(SQUARE) && is_sales(HEADER) && is_sales("Item Name,SKU,Items Sold,Gross Sales"));
     assert!(is_sales("Belegnummer,Datum,Uhrzeit,EAN,Menge,Preis"));
     assert!(!is_sales("ISBN,Title,Qty,Price,Date") && !is_sales("Belegnummer,Datum,EAN,Menge,Preis"));

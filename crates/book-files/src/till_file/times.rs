@@ -37,6 +37,13 @@ pub(super) fn read(date: &str, time: &str, order: Option<DateOrder>, zone: &Zone
     Some(RowTime { day, at_ms, until_ms: at_ms - at_ms % 60_000 + 59_999 })
 }
 
+/// Returns hour, minute and second, if a cell has only a time, or a date and a time.
+pub(super) fn time_of_day(cell: &str) -> Option<[i8; 3]> {
+    let (date, time) = Some(cell).filter(|cell| cell.contains(':')).map(split)?;
+    let is_date = read_day(&date, Some(DateOrder::DayFirst)).is_some() || cell.starts_with(&time) && time.len() <= 11;
+    read_clock(&time).map(|(clock, _)| clock).filter(|[hour, ..]| is_date && *hour < 24)
+}
+
 /// Reads the day in a cell, and ignores its time. `evidence` is that of the cell's column.
 pub(crate) fn read_day_cell(cell: &str, evidence: &DateEvidence) -> Option<Date> {
     let order = match evidence {

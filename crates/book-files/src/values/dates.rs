@@ -3,20 +3,20 @@
 use domain::Published;
 use serde::{Deserialize, Serialize};
 
-/// The first letters of the months in English and German.
+/// The first letters of the months in the languages of western Europe, without accents.
 const MONTHS: [&[&str]; 12] = [
-    &["jan", "jän"],
-    &["feb"],
-    &["mar", "mär", "mrz"],
-    &["apr"],
-    &["may", "mai"],
-    &["jun"],
-    &["jul"],
-    &["aug"],
-    &["sep"],
-    &["oct", "okt"],
+    &["jan", "ene", "gen"],
+    &["feb", "fev"],
+    &["mar", "mrz", "mrt", "maa"],
+    &["apr", "avr", "abr"],
+    &["may", "mai", "mag", "mei", "maj"],
+    &["jun", "juin", "giu"],
+    &["jul", "juil", "lug"],
+    &["aug", "aou", "ago"],
+    &["sep", "set"],
+    &["oct", "okt", "ott", "out"],
     &["nov"],
-    &["dec", "dez"],
+    &["dec", "dez", "dic"],
 ];
 
 /// The order of day and month in a date such as `05/06/2025`.
@@ -92,8 +92,8 @@ fn number(text: &str) -> Option<u8> {
 }
 
 fn month_name(text: &str) -> Option<u8> {
-    let first: String = text.to_lowercase().chars().take(3).collect();
-    (1..).zip(MONTHS).find(|(_, names)| names.contains(&first.as_str())).map(|(month, _)| month)
+    let text = domain::fold::folded(text);
+    (1..).zip(MONTHS).find(|(_, names)| names.iter().any(|name| text.starts_with(name))).map(|(month, _)| month)
 }
 
 fn month_of(text: &str) -> Option<u8> {

@@ -30,6 +30,10 @@ pub(crate) fn tax_class(text: &str) -> Taken<TaxClass> {
     text.parse().map_or_else(|expected| partly(text, None, expected), |class| (Some(class), None))
 }
 
+pub(crate) fn flag(text: &str) -> Taken<bool> {
+    crate::plain_table::truth(text).map_or_else(|| partly(text, None, ValueError::YesOrNo), |flag| (Some(flag), None))
+}
+
 /// The year in a text: four digits that stand alone.
 fn year_in(text: &str) -> Option<Published> {
     text.split(|letter: char| !letter.is_ascii_digit()).find(|digits| digits.len() == 4)?.parse().ok()

@@ -91,15 +91,19 @@ fn is_separator(letter: char) -> bool {
 /// Returns a code with the separators of a pattern, if it fits.
 fn fill(pattern: &str, code: &str) -> Option<String> {
     let mut letters = code.chars();
-    let fill_place = |place: char| match place {
+    let code: Option<String> = pattern.chars().map(|place| fill_place(place, &mut letters)).collect();
+    code.filter(|_| letters.next().is_none())
+}
+
+/// Returns what stands at a place of a pattern, and takes it from the letters unless it is a separator.
+pub(super) fn fill_place(place: char, letters: &mut impl Iterator<Item = char>) -> Option<char> {
+    match place {
         ' ' | '-' => Some(place),
         '#' => letters.next().filter(char::is_ascii_digit),
         '@' => letters.next().filter(char::is_ascii_uppercase),
         '*' => letters.next().filter(char::is_ascii_alphanumeric),
         _ => letters.next().filter(|letter| *letter == place),
-    };
-    let code: Option<String> = pattern.chars().map(fill_place).collect();
-    code.filter(|_| letters.next().is_none())
+    }
 }
 
 #[cfg(test)]

@@ -16,7 +16,9 @@ pub enum FileError {
     Empty,
     #[error("this is not a text file: use a CSV, Excel or ONIX file")]
     NoText,
-    #[error("this file lists a till's sales, not your stock: import it with `bookend till-sales FILE`")]
+    #[error(
+        "this file lists a till's sales, not your stock: import it with `bookend till-sales FILE`. If it does list your stock, remove its column of times"
+    )]
     TillSales,
     #[error("this is a PDF, which can't be imported: ask for a CSV, Excel or ONIX file")]
     Pdf,
@@ -228,6 +230,8 @@ pub enum ReadingNote {
         "New items with no ISBN or tax class, which are taxed as books: {0}. Set a tax class for any that are not books"
     )]
     TaxedAsBooks(u64),
+    #[error("New items with no ISBN or author that count as books: {0}. If they are other goods, add --goods")]
+    WithoutIsbn(u64),
     #[error(
         "Used variants added alongside a stocked book: {0}. If an earlier import added them to that book's copies, import this file as a stock count"
     )]

@@ -91,6 +91,8 @@ pub enum RowRemark {
     SalePrice(String),
     #[error("no sale is imported, because this book has a fixed price")]
     SaleOfFixedPrice,
+    #[error("no sale is imported, because its price is 0")]
+    ZeroSalePrice,
     #[error("no sale is imported, because {0:?} is not a valid price or day")]
     UnreadableSale(String),
     #[error("the variations of this product share one quantity, so this one has none of its own")]

@@ -71,6 +71,8 @@ pub enum ValueError {
     TaxClass,
     #[error("it is not a known language code")]
     Language,
+    #[error("it must be yes or no")]
+    YesOrNo,
     #[error("each topic in a path needs a name, as in fiction / crime")]
     Topic,
     #[error("it is not a recognised availability, such as yes, no or out of print")]

@@ -40,6 +40,8 @@ pub enum Question {
     /// The export of a shop has this many books on sale. Only the desk asks; a command warns.
     #[serde(rename = "sales")]
     Promotions(u64),
+    /// These new items have no ISBN, and may be other goods. They are listed by category. Only the desk asks; a command warns.
+    WithoutIsbn(BTreeMap<String, Excerpt<String>>),
 }
 
 impl Question {
@@ -155,6 +157,12 @@ pub struct Answers {
     /// The answer to [`Question::Promotions`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub imports_sales: Option<bool>,
+    /// The answers to [`Question::WithoutIsbn`]: whether the items of a category are other goods.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub goods: BTreeMap<String, bool>,
+    /// The same for all categories.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub all_goods: bool,
 }
 
 impl Answers {

@@ -126,6 +126,21 @@ pub(crate) struct BookDetails {
     expected: Option<String>,
     /// The day before which it must not be sold.
     first_day_of_sale: Option<String>,
+    /// The translators, written like the authors.
+    translator: Option<String>,
+    /// The illustrators, written like the authors.
+    illustrator: Option<String>,
+    /// The edition, such as `9` or "Revised edition".
+    edition: Option<String>,
+    /// The year in which the work first appeared; `null` if it is unknown. Send 0 to clear it.
+    #[schema(minimum = -5000, maximum = 3000)]
+    year: Option<i16>,
+    /// The manufacturer's name, postal address and email address, in one line.
+    manufacturer_contact: Option<String>,
+    /// Whether it is exempt from fixed book prices.
+    unfixed_price: Option<bool>,
+    /// Whether it is a limited edition, of which customers can order only your copies.
+    stock_only: Option<bool>,
 }
 
 impl BookDetails {
@@ -153,6 +168,13 @@ impl BookDetails {
             supplier: Some(book.supply.value),
             expected: text(book.expected.value.map(|day| day.to_string())),
             first_day_of_sale: text(book.on_sale.value.map(|day| day.to_string())),
+            translator: Some(book.translator.value),
+            illustrator: Some(book.illustrator.value),
+            edition: Some(book.edition.value),
+            year: book.year.value,
+            manufacturer_contact: Some(book.manufacturer.value),
+            unfixed_price: Some(book.unfixed_price.value),
+            stock_only: Some(book.stock_only.value),
         }
     }
 
@@ -185,6 +207,13 @@ impl BookDetails {
             self.supplier.map(Detail::Supply),
             clearable(self.expected, |text| day("expected", text))?.map(Detail::Expected),
             clearable(self.first_day_of_sale, |text| day("first_day_of_sale", text))?.map(Detail::OnSale),
+            self.translator.map(Detail::Translator),
+            self.illustrator.map(Detail::Illustrator),
+            self.edition.map(Detail::Edition),
+            self.year.map(|year| Detail::Year(Some(year).filter(|year| *year != 0))),
+            self.manufacturer_contact.map(Detail::Manufacturer),
+            self.unfixed_price.map(Detail::UnfixedPrice),
+            self.stock_only.map(Detail::StockOnly),
         ];
         Ok(details.into_iter().flatten().collect())
     }

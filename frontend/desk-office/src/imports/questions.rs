@@ -16,6 +16,11 @@ const DROP: &str = "drop:";
 const PRICE: &str = "price:";
 /// The beginning of a field's name, before the column that gets a vocabulary.
 const VOCABULARY: &str = "availability:";
+/// The beginning of a field's name, before a category whose items have no ISBN.
+const KIND: &str = "kind:";
+const GOODS: &str = "goods";
+/// Maximum titles that are shown of such a category.
+const MAX_EXAMPLES: usize = 5;
 /// The field with the name of the column that has the authors.
 pub(super) const AUTHOR_COLUMN: &str = "author_column";
 const ALL_AVAILABLE: &str = "all-available";
@@ -132,6 +137,9 @@ pub(super) fn choices(desk: &Desk, questions: &[Question], supplier: &str) -> Ve
                 Vec::new(),
                 &[(CHANGES, lists.is_changes()), (WHOLE, lists.is_whole())],
             )),
+            Question::WithoutIsbn(items) => {
+                choices.extend(items.iter().map(|(category, titles)| kind_choice(texts, category, titles)));
+            }
             Question::AuthorColumn(columns) => choices.push(author_choice(texts, columns)),
             // The page has a tick for the one, and advice for the other.
             Question::TenfoldPrices(_) | Question::NoBooks => (),
@@ -143,6 +151,20 @@ pub(super) fn choices(desk: &Desk, questions: &[Question], supplier: &str) -> Ve
 fn describe_rows(texts: Texts, rows: &Excerpt<Message>) -> Vec<String> {
     let more = (rows.omitted() > 0).then(|| texts.desk_imports().first_of(rows.first.len()));
     rows.first.iter().map(|row| texts.message(row)).chain(more).collect()
+}
+
+fn kind_choice(texts: Texts, category: &str, titles: &Excerpt<String>) -> RadioGroup {
+    let words = texts.desk_imports();
+    RadioGroup {
+        name: format!("{KIND}{category}"),
+        question: if category.is_empty() {
+            words.without_isbn(titles.number)
+        } else {
+            words.category_without_isbn(titles.number, category)
+        },
+        details: vec![titles.first[..titles.first.len().min(MAX_EXAMPLES)].join(" · ")],
+        options: vec![Answer::new("books", words.they_are_books()), Answer::new(GOODS, words.they_are_goods())],
+    }
 }
 
 fn author_choice(texts: Texts, columns: &[(String, Vec<String>)]) -> RadioGroup {
@@ -206,6 +228,8 @@ pub(super) fn read_answers(earlier: Answers, is_list: bool, form: &BTreeMap<Stri
             answers.tax_classes.insert(cell.into(), class);
         } else if let Some((column, vocabulary)) = name.strip_prefix(VOCABULARY).zip(Vocabulary::from_name(value)) {
             answers.vocabularies.insert(column.to_lowercase(), vocabulary);
+        } else if let Some(category) = name.strip_prefix(KIND) {
+            answers.goods.insert(category.into(), value == GOODS);
         } else if let Some(column) = value.strip_prefix(PRICE).filter(|_| name.starts_with("answer-")) {
             answers.price_column = Some(column.into());
         } else if name.starts_with("answer-") {

@@ -35,7 +35,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .post(guarantee::upload)
             .example("token=x"),
         page_at(zip_table::PATH).read(zip_table::show).post(zip_table::choose).example("token=x&table="),
-        page_at("/desk/settings/zip-rates/upload").read(zip_table::show).post(zip_table::upload).example("token=x"),
+        page_at(zip_table::UPLOAD_PATH).read(zip_table::show).post(zip_table::upload).example("token=x"),
         page_at("/desk/staff")
             .read(staff::show)
             .post(staff::change)

@@ -5,6 +5,7 @@ use domain::address::region_code;
 use domain::customer::Country;
 use domain::tax::TaxRate;
 use pricing::{ZipArea, ZipRates};
+use settings::zip_table::MAX_CODES;
 use std::collections::{BTreeMap, BTreeSet};
 use text::Texts;
 
@@ -36,16 +37,22 @@ pub(super) fn read(rows: &[TableRow<3>], texts: Texts) -> Result<ZipRates, Vec<(
     let has_states = rows.iter().any(|row| !row.cells[2].is_empty());
     let mut rates: BTreeMap<ZipArea, (TaxRate, u64)> = BTreeMap::new();
     let mut faults = Vec::new();
+    let mut codes = 0;
     for row in rows {
-        let fault = read_row(row, has_fractions, has_states, texts).and_then(|(area, rate)| {
-            let (first_rate, first_line) = *rates.entry(area).or_insert((rate, row.line));
-            if first_rate == rate {
-                Ok(())
-            } else {
-                Err(texts.zip_tax().second_rate(format!("{:05}", area.code), first_line))
+        let fault = read_row(row, has_fractions, has_states, texts).and_then(|(areas, rate)| {
+            codes += areas.len();
+            for area in areas {
+                let (first_rate, first_line) = *rates.entry(area).or_insert((rate, row.line));
+                if first_rate != rate {
+                    return Err(texts.zip_tax().second_rate(format!("{:05}", area.code), first_line));
+                }
             }
+            Ok(())
         });
         faults.extend(fault.err().map(|fault| (row.line, fault)));
+        if codes > MAX_CODES {
+            return Err(vec![(row.line, texts.zip_tax().too_many_codes(texts.number(MAX_CODES as u64)))]);
+        }
     }
     if faults.is_empty() {
         Ok(ZipRates(rates.into_iter().map(|(area, (rate, _))| (area, rate)).collect()))
@@ -73,7 +80,7 @@ fn read_row(
     has_fractions: bool,
     has_states: bool,
     texts: Texts,
-) -> Result<(ZipArea, TaxRate), String> {
+) -> Result<(Vec<ZipArea>, TaxRate), String> {
     let words = texts.zip_tax();
     let [code_text, rate, state] = &row.cells;
     let state = match state.as_str() {
@@ -82,8 +89,31 @@ fn read_row(
         name => Some(region_code(Country::UNITED_STATES, name).ok_or_else(|| words.invalid_state(name))?),
     };
     let fits_state = |code: &u32| *code >= 10_000 || state.is_none_or(|state| STATES_WITH_ZERO.contains(&state));
-    let code = read_code(code_text).filter(fits_state).ok_or_else(|| words.invalid_code(code_text))?;
-    Ok((ZipArea { code, state }, read_rate(rate, has_fractions, texts)?))
+    let codes = read_codes(code_text).filter(|codes| codes.iter().all(fits_state));
+    let areas = codes.ok_or_else(|| words.invalid_code(code_text))?.into_iter().map(|code| ZipArea { code, state });
+    Ok((areas.collect(), read_rate(rate, has_fractions, texts)?))
+}
+
+/// Reads a code, or a list of codes, ranges such as `53701-53726` and beginnings such as `537*`.
+fn read_codes(text: &str) -> Option<Vec<u32>> {
+    if let Some(code) = read_code(text) {
+        return Some(vec![code]);
+    }
+    let text = ["...", "…", "–", " to ", " - "].into_iter().fold(text.to_owned(), |text, sign| text.replace(sign, "-"));
+    let whole = |text: &str| read_code(text).filter(|_| text.len() == 5);
+    let mut codes = Vec::new();
+    for entry in text.split([',', ';', ' ', '\n', '|']).filter(|entry| !entry.is_empty()) {
+        let (first, last) = match (entry.strip_suffix('*'), entry.split_once('-')) {
+            (Some(start), _) if start.len() >= 2 => (whole(&format!("{start:0<5}"))?, whole(&format!("{start:9<5}"))?),
+            (None, Some((first, last))) if last.len() == 5 => (whole(first)?, whole(last)?),
+            _ => read_code(entry).filter(|_| entry.len() >= 5).map(|code| (code, code))?,
+        };
+        if last < first || codes.len() > MAX_CODES {
+            return None;
+        }
+        codes.extend(first..=last);
+    }
+    Some(codes).filter(|codes| !codes.is_empty())
 }
 
 /// Reads five digits or ZIP+4, also after a spreadsheet has dropped the zeros in front.
@@ -129,10 +159,12 @@ fn is_fraction(number: f64) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use book_files::plain_table::{PlainTable, RowFilter};
     use text::ENGLISH;
 
     fn table(file: &str) -> Result<ZipRates, Vec<(u64, String)>> {
-        read(&book_files::read_table(file.as_bytes(), COLUMNS, 20).expect("a table"), ENGLISH)
+        let table = PlainTable::with_columns(file.as_bytes(), COLUMNS, 20).expect("a table");
+        read(&table.rows(table.places(COLUMNS), &RowFilter::default()), ENGLISH)
     }
 
     fn stored(file: &str) -> String {
@@ -164,7 +196,14 @@ mod tests {
             (9, words.second_rate("53703", 2)),
         ];
         assert_eq!(table(file), Err(expected));
-        assert_eq!(["53701-53726", "53202 53203", "53202-1234 53203"].map(read_code), [None; 3]);
+    }
+
+    #[test]
+    fn a_cell_can_have_lists_and_ranges() {
+        let count = |text| read_codes(text).map(|codes| codes.len());
+        let good = ["53701-53726", "53202 53203", "53202-1234; 53203", "537*", "53701...53703"];
+        assert_eq!(good.map(count), [26, 2, 2, 100, 3].map(Some));
+        assert_eq!(["53726-53701", "53701-26", "*", "53202 532"].map(count), [None; 4]);
     }
 
     #[test]

@@ -6,12 +6,15 @@ use super::zip_file::{self, COLUMNS};
 use super::{Unsaved, save};
 use actix_web::http::StatusCode;
 use askama::Template;
+use book_files::plain_table::Subject;
 use desk::access::{Administrator, AdministratorForm, AdministratorUpload, Desk};
 use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
-use desk::upload::TableUpload;
+use desk::upload::table::{ReadingForm, TableUpload};
 use domain::Problem;
 use domain::address::regions;
 use domain::customer::Country;
+use domain::tax::TaxRate;
+use pricing::ZipArea;
 use pricing::{Destination, ZipRates};
 use serde::Deserialize;
 use settings::zip_table::MAX_CODES;
@@ -21,6 +24,7 @@ use text::{Fact, Texts};
 use web::page::{private_page, see_other};
 
 pub(crate) const PATH: &str = "/desk/settings/zip-rates";
+pub(crate) const UPLOAD_PATH: &str = "/desk/settings/zip-rates/upload";
 /// Maximum bad rows that the page lists.
 const MAX_FAULTS: usize = 50;
 
@@ -30,6 +34,7 @@ struct ZipTablePage {
     frame: DeskFrame,
     notice: Option<Notice>,
     faults: Vec<String>,
+    reading: Option<ReadingForm>,
     /// The summary of the table in force; empty if there is none.
     current: Vec<Fact>,
     /// The name and the summary of an upload.
@@ -46,6 +51,7 @@ impl ZipTablePage {
             notice: notice
                 .or_else(|| settings.has_lost_zip_table().then(|| Notice::refusal(desk.texts.zip_tax().lost()))),
             faults: Vec::new(),
+            reading: None,
             current: summary(&settings, &settings.pricing.zip_rates, desk.texts),
             preview: None,
             previous: None,
@@ -80,6 +86,12 @@ fn summary(settings: &ShopSettings, rates: &ZipRates, texts: Texts) -> Vec<Fact>
     facts
 }
 
+/// Returns the rate that the owner has entered for the state of a code. A table without states is taken to be about their own.
+fn state_rate(settings: &ShopSettings, area: ZipArea) -> Option<TaxRate> {
+    let named = area.state.map(|state| Destination::new(Country::UNITED_STATES, Some(state)));
+    settings.pricing.state_rate(named.as_ref().or(settings.pricing.home.as_ref())?, settings.today())
+}
+
 #[derive(Deserialize)]
 struct PageQuery {
     previous: Option<String>,
@@ -98,24 +110,44 @@ pub(crate) async fn upload(AdministratorUpload(desk, mut form): AdministratorUpl
     let texts = desk.texts;
     let words = texts.zip_tax();
     let refusal = |message| ZipTablePage::new(&desk, Some(Notice::refusal(message)));
-    let upload =
-        TableUpload { columns: COLUMNS, max_rows: MAX_CODES, no_header: words.no_header(), no_rows: words.no_rows() };
-    let rates = match upload.read(&mut form).await.map(|rows| zip_file::read(&rows, texts)) {
-        Ok(Ok(rates)) => rates,
-        Ok(Err(faults)) => {
+    let upload = TableUpload {
+        subject: Subject::TaxRates,
+        path: UPLOAD_PATH,
+        columns: COLUMNS,
+        places: None,
+        max_rows: MAX_CODES,
+        no_header: words.no_header(),
+        no_rows: words.no_rows(),
+    };
+    let (rows, reading) = match upload.read(&desk, &mut form).await? {
+        Ok((rows, reading)) => (rows, Some(reading)),
+        Err((status, message)) => return Ok(private_page(status, &refusal(message))),
+    };
+    let rates = match zip_file::read(&rows, texts) {
+        Ok(rates) => rates,
+        Err(faults) => {
             let listed = faults.iter().take(MAX_FAULTS).map(|(line, fault)| texts.parcels().in_row(line, fault));
             let more = (faults.len() > MAX_FAULTS).then(|| words.more_rows(faults.len() - MAX_FAULTS));
-            let page =
-                ZipTablePage { faults: listed.chain(more).collect(), ..refusal(words.bad_rows(faults.len() as u64)) };
+            let page = refusal(words.bad_rows(faults.len() as u64));
+            let page = ZipTablePage { faults: listed.chain(more).collect(), reading, ..page };
             return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &page));
         }
-        Err((status, message)) => return Ok(private_page(status, &refusal(message))),
     };
     desk.shop.settings.refresh().await;
     let settings = desk.loaded_settings().await?;
+    let low_codes =
+        rates.0.iter().filter(|(area, rate)| state_rate(&settings, **area).is_some_and(|state| **rate < state)).count();
+    let taxed_codes = rates.0.keys().filter(|area| state_rate(&settings, **area).is_some()).count();
+    if rates.is_empty() || low_codes > 0 && low_codes == taxed_codes {
+        let message = if rates.is_empty() { words.all_left_out() } else { words.all_below_state() };
+        return Ok(private_page(
+            StatusCode::UNPROCESSABLE_ENTITY,
+            &ZipTablePage { reading, ..refusal(message.into()) },
+        ));
+    }
     let rates = zip_file::merge(&settings.pricing.zip_rates, rates);
     if rates.0.len() > MAX_CODES {
-        let message = texts.parcels().long_file(texts.number(MAX_CODES as u64));
+        let message = words.too_many_codes(texts.number(MAX_CODES as u64));
         return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &refusal(message)));
     }
     let name = desk.shop.settings.zip_tables.store(&rates).await.map_err(Problem::from)?;
@@ -124,7 +156,8 @@ pub(crate) async fn upload(AdministratorUpload(desk, mut form): AdministratorUpl
     let dropped = settings.pricing.zip_rates.0.keys().filter(|area| !codes.contains(&area.code)).count();
     facts.extend((dropped > 0).then(|| Fact { label: words.dropped(), value: texts.number(dropped as u64) }));
     let preview = Some((name, facts));
-    ok_page(&ZipTablePage { preview, ..ZipTablePage::new(&desk, None) })
+    let warning = (low_codes > 0).then(|| Notice::refusal(words.some_below_state(low_codes as u64)));
+    ok_page(&ZipTablePage { reading, preview, ..ZipTablePage::new(&desk, warning) })
 }
 
 #[derive(Deserialize)]

@@ -1,15 +1,16 @@
 //! The import of gift cards from a spreadsheet: a preview, and the form that imports its cards.
 //!
-//! Nothing is stored between the two. The form carries each card's id and balance, but no code.
+//! Nothing is stored between the two. That form carries each card's id and balance, but no code.
 
 use super::wording::FormRefusal;
 use super::{CardsForm, PATH, show_refusal};
 use crate::access::{AdministratorForm, AdministratorUpload, Seller};
 use crate::page::{DeskFrame, PageResult, Section, ok_page};
-use crate::upload::TableUpload;
+use crate::upload::table::{ReadingForm, TableUpload};
 use actix_web::HttpResponse;
 use askama::Template;
 use book_files::gift_cards::{self, COLUMNS, CardFault, ListedCard};
+use book_files::plain_table::Subject;
 use domain::balance::{BalanceId, Card, CardOrigin};
 use domain::gift_card::CardCode;
 use domain::{Money, range};
@@ -17,6 +18,7 @@ use serde::Deserialize;
 use text::{Fact, Texts};
 use web::page::see_other;
 
+pub(crate) const UPLOAD_PATH: &str = "/desk/gift-cards/upload";
 const MAX_ROWS: usize = 20_000;
 /// Maximum size of the preview's form, in bytes.
 pub(crate) const FORM_BYTES: usize = MAX_ROWS * 80;
@@ -28,6 +30,7 @@ const MAX_FAULTS_SHOWN: usize = 200;
 #[template(path = "pages/desk/gift_card_import.html")]
 struct PreviewPage {
     frame: DeskFrame,
+    reading: ReadingForm,
     sums: Vec<Fact>,
     /// The row, ending, balance and last day of the first new cards.
     samples: Vec<[String; 4]>,
@@ -64,7 +67,6 @@ fn explain(texts: Texts, fault: CardFault) -> String {
         CardFault::RoundedCode => words.rounded_code().into(),
         CardFault::Balance => words.bad_balance().into(),
         CardFault::Expiry => words.bad_expiry().into(),
-        CardFault::Inactive => words.inactive().into(),
         CardFault::Repeated => words.repeated().into(),
     }
 }
@@ -78,10 +80,17 @@ pub(crate) async fn preview(AdministratorUpload(desk, mut form): AdministratorUp
     let shop = &desk.shop;
     let (texts, settings) = (desk.texts, shop.settings.current());
     let words = texts.desk_gift_cards();
-    let upload =
-        TableUpload { columns: COLUMNS, max_rows: MAX_ROWS, no_header: words.no_header(), no_rows: words.no_rows() };
-    let list = match upload.read(&mut form).await {
-        Ok(rows) => gift_cards::read(&rows, &shop.currency),
+    let upload = TableUpload {
+        subject: Subject::Cards,
+        path: UPLOAD_PATH,
+        columns: COLUMNS,
+        places: Some(gift_cards::places),
+        max_rows: MAX_ROWS,
+        no_header: words.no_header(),
+        no_rows: words.no_rows(),
+    };
+    let (list, reading) = match upload.read(&desk, &mut form).await? {
+        Ok((rows, reading)) => (gift_cards::read(&rows, &shop.currency), reading),
         Err((status, text)) => {
             let refusal = FormRefusal { status, text, keeps_key: false };
             return show_refusal(&desk, CardsForm::default(), refusal).await;
@@ -115,6 +124,7 @@ pub(crate) async fn preview(AdministratorUpload(desk, mut form): AdministratorUp
     let fault = |(line, fault): &(u64, CardFault)| texts.parcels().in_row(line, explain(texts, *fault));
     let page = PreviewPage {
         frame: desk.frame(Section::GiftCards, words.import_title()),
+        reading,
         sums: vec![
             count(words.new_cards(), new.len()),
             Fact { label: words.new_total(), value: texts.money(total_cents, &shop.currency) },

@@ -32,7 +32,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .get(till::back)
             .post(till::import::upload),
         page_at(till::import::PATH)
-            .body_up_to(till::import::FORM_BYTES)
+            .body_up_to(crate::upload::table::FORM_BYTES)
             .get(till::back)
             .post(till::import::submit)
             .example("token=x&what=preview&file=x"),

@@ -9,7 +9,10 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .read(gift_cards::show)
             .post(gift_cards::submit)
             .example("token=x&what=find&code=7K2M-Q9XD-04TB-HR5W"),
-        page_at("/desk/gift-cards/upload").body_up_to(21_000_000).get(import::back).post(import::preview),
+        page_at(import::UPLOAD_PATH)
+            .body_up_to(crate::upload::table::FORM_BYTES)
+            .get(import::back)
+            .post(import::preview),
         page_at("/desk/gift-cards/import")
             .body_up_to(import::FORM_BYTES)
             .get(import::back)

@@ -15,7 +15,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .example("token=x&order=A1"),
         page_at(parcels::PATH).read(parcels::show),
         page_at("/desk/orders/parcels.csv").get(parcels::addresses::download),
-        page_at("/desk/orders/parcels/upload").read(parcels::show).post(parcels::tracking::preview).example("token=x"),
+        page_at(parcels::tracking::UPLOAD_PATH).read(parcels::show).post(parcels::tracking::preview).example("token=x"),
         page_at("/desk/orders/parcels/ship")
             .body_up_to(parcels::tracking::FORM_BYTES)
             .read(parcels::show)

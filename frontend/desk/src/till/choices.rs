@@ -26,7 +26,8 @@ pub(super) fn read_date_order(values: &Values) -> Option<DateOrder> {
 
 /// The hidden fields that keep these columns.
 pub(super) fn hidden_columns(columns: &TillColumns) -> Vec<(&'static str, String)> {
-    let TillColumns { receipt, date, time, barcode, sku, name, quantity, price, total } = columns.clone();
+    let TillColumns { receipt, date, time, barcode, sku, name, quantity, price, total, discount, tax } =
+        columns.clone();
     vec![
         ("receipt", receipt),
         ("quantity", quantity),
@@ -36,6 +37,8 @@ pub(super) fn hidden_columns(columns: &TillColumns) -> Vec<(&'static str, String
         ("sku", sku),
         ("price", price),
         ("total", total),
+        ("discount", discount),
+        ("tax", tax),
         ("name", name),
     ]
 }
@@ -56,13 +59,20 @@ pub(super) fn column_fields(texts: Texts, table: &TillTable, columns: &TillColum
         (words.sku(), words.sku_hint()),
         (words.price(), price_hint.as_str()),
         (words.total(), words.total_hint()),
+        (words.discount(), words.discount_hint()),
+        (words.tax(), words.tax_hint()),
         (words.name(), ""),
     ];
     let field = |((name, chosen), (label, hint)): ((&str, String), (_, &str))| Field {
         hint: hint.into(),
         ..Field::new(name, label).with_class("half").with_control(Control::from_choices(choices.clone(), &chosen))
     };
-    hidden_columns(columns).into_iter().zip(labels).map(field).collect()
+    hidden_columns(columns)
+        .into_iter()
+        .zip(labels)
+        .filter(|((name, _), _)| *name != "tax" || !is_tax_added)
+        .map(field)
+        .collect()
 }
 
 pub(super) fn date_order_field(texts: Texts, date: &str, chosen: Option<DateOrder>) -> Field {

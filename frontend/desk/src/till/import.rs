@@ -1,25 +1,23 @@
 //! Leads from an uploaded sales file through its columns and its preview to the import, and undoes that.
 //!
-//! Each page carries the file, compressed, in a hidden field. So any frontend can take the next step, and the shop never stores the
-//! customers' names that some tills export. A long import or undo takes a page for each part, which a script sends on.
+//! Each page carries the file, as `crate::upload::table` explains. A long import or undo takes a page for each part, which a script sends on.
 
 use super::choices::{self, BEGIN, DATE_ORDER, Values};
 use super::preview::{self, Context, Preview};
 use super::{MAX_FILE_BYTES, Report, till_page, wording};
 use crate::access::{Desk, SellerForm, SellerUpload};
 use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
+use crate::upload::rows::{RowQuestions, left_out, read_answers};
+use crate::upload::table::{pack, unpack};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::block;
 use askama::Template;
-use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
+use book_files::plain_table::Subject;
 use book_files::till_file::{TillColumns, TillTable, parse_moment};
 use domain::{MINUTE_MS, Problem};
-use flate2::Compression;
-use flate2::read::{ZlibDecoder, ZlibEncoder};
 use serve::clock;
 use shop::till::{FileChoices, Tally, TillFile, Unclear};
-use std::io::Read as _;
 use text::Texts;
 use web::form_error::Error;
 use web::form_fields::Fields;
@@ -28,9 +26,6 @@ use web::page::{private_page, status_of};
 pub(crate) const PATH: &str = "/desk/till/import";
 /// The field with the beginning that the preview has filled in by itself.
 const PROPOSED: &str = "proposed";
-/// Maximum size of the field with the file, in bytes.
-const MAX_PACKED_BYTES: usize = 6_000_000;
-pub(crate) const FORM_BYTES: usize = MAX_PACKED_BYTES + 64 * 1024;
 
 #[derive(Template)]
 #[template(path = "pages/desk/till_import.html")]
@@ -47,6 +42,7 @@ enum ImportStage {
     Question(&'static str, Fields),
     Preview {
         preview: Preview,
+        rows: Box<RowQuestions>,
         options: Fields,
         are_options_open: bool,
     },
@@ -76,17 +72,11 @@ struct TillUpload {
 impl TillUpload {
     fn from_file(texts: Texts, file: &[u8]) -> Result<Self, String> {
         let table = TillTable::read(file).map_err(|error| wording::table_error(texts, &error))?;
-        let mut compressed = Vec::new();
-        ZlibEncoder::new(file, Compression::fast()).read_to_end(&mut compressed).map_err(|error| error.to_string())?;
-        let packed = Some(BASE64_URL_SAFE_NO_PAD.encode(compressed)).filter(|packed| packed.len() <= MAX_PACKED_BYTES);
-        Ok(Self { packed: packed.ok_or(texts.desk_till().too_large())?, table })
+        Ok(Self { packed: pack(file), table })
     }
 
     fn from_field(packed: String) -> Option<Self> {
-        let mut file = Vec::new();
-        let compressed = BASE64_URL_SAFE_NO_PAD.decode(&packed).ok()?;
-        ZlibDecoder::new(&compressed[..]).take(MAX_FILE_BYTES as u64).read_to_end(&mut file).ok()?;
-        Some(Self { table: TillTable::read(&file).ok()?, packed })
+        Some(Self { table: TillTable::read(&unpack(packed.as_bytes())?).ok()?, packed })
     }
 }
 
@@ -168,9 +158,16 @@ impl Import<'_> {
         }
         let begin_ms = parse_moment(self.value(BEGIN), shop.settings.current().zone())
             .filter(|begin_ms| *begin_ms <= clock::now_ms());
-        let choices =
-            FileChoices { columns: columns.clone(), date_order: choices::read_date_order(&self.values), begin_ms };
-        match shop.till.read(&self.upload.table, choices).await? {
+        let (date_order, rows) = (choices::read_date_order(&self.values), read_answers(&self.values));
+        let has_answers = !rows.by_key.is_empty();
+        let file = shop
+            .till
+            .read(&self.upload.table, FileChoices { columns: columns.clone(), date_order, begin_ms, rows })
+            .await?;
+        if let Some(file) = file.as_ref().ok().filter(|_| has_answers) {
+            shop.upload_answers.remember(&file.rows).await?;
+        }
+        match file {
             Err(Unclear::Columns) => Ok(self.ask_for_columns(columns.clone(), columns.is_some())),
             Err(Unclear::DateOrder(date)) => {
                 let step = ImportStage::Question(
@@ -185,7 +182,11 @@ impl Import<'_> {
                 );
                 ok_page(&page)
             }
-            Ok(file) if self.value("what") == "import" && begin_ms.is_some() => self.import(&file).await,
+            Ok(file)
+                if self.value("what") == "import" && begin_ms.is_some() && file.rows.unclear_values().count() == 0 =>
+            {
+                self.import(&file).await
+            }
             Ok(file) => self.preview(file, self.values.contains_key(BEGIN) && begin_ms.is_none()).await,
         }
     }
@@ -195,7 +196,7 @@ impl Import<'_> {
         let table = &self.upload.table;
         let (words, settings) = (texts.desk_till(), shop.settings.current());
         let is_tax_added = settings.pricing.taxes(None, settings.today(), &shop.currency).is_added;
-        let columns = chosen.unwrap_or_else(|| table.likely_columns());
+        let columns = chosen.unwrap_or_else(|| table.likely_columns(is_tax_added));
         let is_like_stock = columns.receipt.is_empty() && columns.date.is_empty() && columns.chosen().count() > 1;
         let fields = choices::column_fields(texts, table, &columns, is_tax_added);
         let step = ImportStage::Question(words.columns_hint(), Fields::new(texts, fields, &[]));
@@ -229,8 +230,13 @@ impl Import<'_> {
         let context = Context { texts, zone: settings.zone(), currency: &shop.currency, newest_imported_ms, now_ms };
         let preview = Preview::new(&context, &file, &outcomes);
         let are_options_open = is_first || !self.values.is_empty() || !preview.warnings.is_empty();
-        let step =
-            ImportStage::Preview { preview, options: Fields::new(texts, fields, errors.as_slice()), are_options_open };
+        let rows = Box::new(RowQuestions::new(texts, &file.rows, Subject::Sales));
+        let step = ImportStage::Preview {
+            preview,
+            rows,
+            options: Fields::new(texts, fields, errors.as_slice()),
+            are_options_open,
+        };
         let status = if has_wrong_begin { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
         Ok(private_page(status, &step_page(self.desk, words.preview(), hidden, step)))
     }
@@ -253,7 +259,11 @@ impl Import<'_> {
         tracing::info!(operator = self.desk.session.name(), who = %self.desk.who(), sales = tally.sales, "a till's sales were imported");
         let report = Report {
             figures: preview::figures(texts, tally),
-            warnings: preview::left_out(texts, shop.settings.current().zone(), file, tally),
+            warnings: [
+                preview::left_out(texts, shop.settings.current().zone(), file, tally),
+                left_out(texts, &file.rows),
+            ]
+            .concat(),
             ..Notice::done(words.imported()).into()
         };
         till_page(self.desk, StatusCode::OK, report).await

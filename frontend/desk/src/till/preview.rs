@@ -90,7 +90,7 @@ impl Preview {
             .map(|(row, fault)| texts.parcels().in_row(row, wording::row_fault(texts, fault)));
         let more = (file.faults.len() > MAX_FAULTS).then(|| words.and_more(file.faults.len() - MAX_FAULTS));
         let sold = file.lines.iter().zip(outcomes).filter(|(_, outcome)| matches!(outcome, LineOutcome::Sale(_)));
-        let total = texts.money(sold.map(|(line, _)| line.price.times(line.copies)).sum(), context.currency);
+        let total = texts.money(sold.map(|(line, _)| line.total_cents()).sum(), context.currency);
         let mut figures = figures(texts, tally);
         figures.insert(1, (words.their_total(), total));
         Self {

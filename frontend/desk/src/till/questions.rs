@@ -37,11 +37,13 @@ pub(super) fn groups(desk: &Desk, questions: &[OpenQuestion], customers: &Custom
     let words = desk.texts.desk_till();
     // Returns come before missing copies, because one may explain the other.
     let headings = [
+        words.same_receipt(),
         words.twins(),
         words.returns(),
         words.too_few(),
         words.counted(),
         words.several(),
+        words.only_title(),
         words.unknown(),
         words.ready(),
     ];
@@ -127,7 +129,13 @@ fn buttons(texts: Texts, currency: &str, OpenQuestion { line, doubt, books, is_b
                 all(words.was_not_counted(), Answer::SoldAfterCount(*counted_ms)),
             ]
         }
-        Some(Doubt::SeveralBooks(_)) => {
+        Some(Doubt::SameReceipt(_)) => {
+            vec![all(words.was_same_receipt(), Answer::Dismiss), all(words.own_receipt(), Answer::OwnReceipt)]
+        }
+        Some(Doubt::OnlyTitle(items)) if let [item] = items[..] => {
+            vec![all(words.was_this_book(), Answer::Book(item)), dismiss]
+        }
+        Some(Doubt::SeveralBooks(_) | Doubt::OnlyTitle(_)) => {
             let choose = |book: &ItemState| {
                 let price = texts.money(book.price_at(line.at_ms).cents().into(), currency);
                 let parts = [texts.condition(book.condition.value), &book.sku.value, &price];

@@ -16,11 +16,7 @@ pub(super) const MAX_ORDERS: usize = 5;
 pub type Customers = BTreeMap<OrderNumber, String>;
 
 pub fn table_error(texts: Texts, error: &TableError) -> String {
-    match error {
-        TableError::NoHeader => texts.desk_till().no_table().into(),
-        TableError::TooLong => texts.desk_till().too_large().into(),
-        TableError::Unreadable(reason) => texts.parcels().unreadable(texts.message(reason)),
-    }
+    crate::upload::table::explain(texts, error, texts.desk_till().no_table())
 }
 
 pub fn row_fault(texts: Texts, fault: &RowFault) -> String {
@@ -62,6 +58,8 @@ pub fn heading(texts: Texts, doubt: Option<&Doubt>) -> &'static str {
         Some(Doubt::TooFew { .. }) => words.too_few(),
         Some(Doubt::Counted(..)) => words.counted(),
         Some(Doubt::SeveralBooks(_)) => words.several(),
+        Some(Doubt::OnlyTitle(_)) => words.only_title(),
+        Some(Doubt::SameReceipt(_)) => words.same_receipt(),
         Some(Doubt::UnknownIsbn) => words.unknown(),
         None => words.ready(),
     }
@@ -98,6 +96,8 @@ pub fn explain(texts: Texts, zone: &Zone, line: &TillLine, doubt: &Doubt, custom
         }
         Doubt::Counted(_, counted_ms) => words.counted_text(moment(*counted_ms)),
         Doubt::SeveralBooks(_) => words.several_text().into(),
+        Doubt::OnlyTitle(_) => words.only_title_text().into(),
+        Doubt::SameReceipt(_) => words.same_receipt_text().into(),
         Doubt::UnknownIsbn => words.unknown_text(line.codes().next().unwrap_or_default()),
     }
 }

@@ -97,6 +97,7 @@ impl OrderService {
             let detail = "Only a delivery that is packed or shipped can have a tracking number: nothing was changed.";
             return Err(Problem::definite(409, ProblemKind::StepNotAllowed, detail));
         }
+        let tracking = tracking.map(|tracking| tracking.for_shop_in(self.settings.current().country()));
         let change = TrackingChange { tracking, is_late: order.fulfilment() == Fulfilment::Shipped };
         self.orders.add_event(order, EventKind::Tracked(Box::new(change)), by.clone()).await
     }

@@ -5,6 +5,7 @@
 
 use super::facts::{Books, History};
 use super::records::{Mark, Question, StockChange, Ticket};
+use super::same_receipt::Stamp;
 use super::{TIME_LIMIT, Till, quantity};
 use crate::buying::checkout::PurchaseError;
 use crate::buying::counter::HandOverError;
@@ -44,6 +45,8 @@ pub enum Answer {
     Book(ItemId),
     SameAs(OrderNumber),
     OwnSale,
+    /// It is another receipt than the earlier one with its number.
+    OwnReceipt,
     /// The count at this time included the copy.
     SoldAfterCount(u64),
     /// The copies have left the shop.
@@ -79,12 +82,13 @@ struct Case<'a> {
     books: &'a mut Books,
     by: &'a OperatorName,
     /// The questions that the request has settled. They are closed together, and each answer can be repeated until then.
-    closed: &'a mut Vec<(Ticket, Option<Mark>)>,
+    closed: &'a mut Vec<(Ticket, Mark)>,
 }
 
 impl Case<'_> {
     fn close(&mut self, mark: Option<Mark>) {
-        self.closed.push((self.ticket.clone(), mark));
+        let marks = mark.into_iter().chain([Mark::Seen(Stamp::from_line(&self.question.line))]);
+        self.closed.extend(marks.map(|mark| (self.ticket.clone(), mark)));
     }
 }
 
@@ -162,7 +166,7 @@ impl Till {
             }
         }
         // The marks come first, so that no import finds a line new in between.
-        self.records.mark(closed.iter().filter_map(|(ticket, mark)| Some((ticket.clone(), (*mark)?)))).await?;
+        self.records.mark(closed.iter().cloned()).await?;
         self.records
             .change(|state| closed.iter().for_each(|(ticket, _)| drop(state.questions.remove(&ticket.key))))
             .await?;
@@ -208,6 +212,7 @@ impl Till {
                 return self.begin_step(case, step).await;
             }
             (Answer::Book(item), _) => answers.item = Some(item),
+            (Answer::OwnReceipt, _) => answers.is_own_receipt = true,
             (Answer::OwnSale, _) => answers.is_own_sale = true,
             (Answer::SoldAfterCount(counted_ms), _) => answers.counted_ms = Some(counted_ms),
             (Answer::Record | Answer::Gone | Answer::ReservedIsGone | Answer::Reshelve, _) => (),

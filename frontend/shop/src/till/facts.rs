@@ -4,26 +4,32 @@ use super::records::{Marks, day_of};
 use super::{CONCURRENCY, Till};
 use crate::books::browse::Book;
 use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};
+use domain::ItemState;
 use domain::calendar::{Date, add_days};
 use domain::code::Code;
+use domain::fold::folded;
 use domain::order::{ListPosition, Order};
 use domain::till::TillLine;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, Problem};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use order_rules::till::{Clarifications, Facts, LATE_DAYS, Offer, Verdict};
+use session::Seen;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use uuid::Uuid;
+use wire::search::SearchRequest;
 
 /// The latest collected orders of a book that are compared with its lines.
 const MAX_COLLECTIONS: u32 = 100;
+/// The best matches among which a title is looked for.
+const MAX_TITLES: usize = 20;
 /// Scanned sales that are read at once.
 const PAGE_SIZE: u32 = 100;
 
 /// What has happened around the days of some lines.
 pub(super) struct History {
     pub(super) marks: Marks,
-    till_sales: BTreeSet<OrderId>,
+    pub(super) till_sales: BTreeMap<OrderId, Order>,
     scanned_sales: Vec<Order>,
 }
 
@@ -31,10 +37,14 @@ pub(super) struct History {
 pub(super) struct Books {
     pub(super) facts: Facts,
     by_code: BTreeMap<String, Vec<ItemId>>,
+    by_title: BTreeMap<String, Vec<ItemId>>,
 }
 
 impl Books {
     pub(super) fn judge(&self, line: &TillLine, said: Clarifications) -> Verdict {
+        if let Some(items) = line.bare_name().and_then(|name| self.by_title.get(name)) {
+            return self.facts.judge(line, items, said);
+        }
         let [by_barcode, by_sku] =
             [&line.barcode, &line.sku].map(|code| self.by_code.get(code).map_or(&[][..], Vec::as_slice));
         // The SKU tells a used copy from the new book. If it contradicts the ISBN, it is the till's own, and equal to one of ours by chance.
@@ -47,7 +57,7 @@ impl Books {
 impl Till {
     /// The copies of a line that have neither left the stock nor been dismissed.
     pub(super) fn open_copies(&self, history: &History, line: &TillLine) -> u32 {
-        let is_sold = history.till_sales.contains(&self.order_id(&history.marks.ticket(&line.key)));
+        let is_sold = history.till_sales.contains_key(&self.order_id(&history.marks.ticket(&line.key)));
         if is_sold { 0 } else { history.marks.open_copies(line) }
     }
 
@@ -59,8 +69,7 @@ impl Till {
         // Another line may be matched with the same order.
         let marks = self.records.marks(around(i32::from(LATE_DAYS) + 1)).await?;
         let open = lines.iter().filter(|line| marks.open_copies(line) > 0);
-        let till_sales =
-            self.sales(&open.map(|line| marks.ticket(&line.key)).collect::<Vec<_>>()).await?.into_keys().collect();
+        let till_sales = self.sales(&open.map(|line| marks.ticket(&line.key)).collect::<Vec<_>>()).await?;
 
         let zone = self.counter.orders.settings.current().zone().clone();
         let mut scanned_sales = Vec::new();
@@ -91,7 +100,12 @@ impl Till {
         };
         let by_code: BTreeMap<String, Vec<ItemId>> =
             stream::iter(codes).map(look_up).buffered(CONCURRENCY).try_collect().await?;
-        let items = Vec::from_iter(by_code.values().flatten().copied().collect::<BTreeSet<_>>());
+        let names: BTreeSet<String> = lines.iter().filter_map(|line| line.bare_name()).map(Into::into).collect();
+        let find = |name: String| async move { self.books_with_title(&name).await.map(|items| (name, items)) };
+        let by_title: BTreeMap<String, Vec<ItemId>> =
+            stream::iter(names).map(find).buffered(CONCURRENCY).try_collect().await?;
+        let items =
+            Vec::from_iter(by_code.values().chain(by_title.values()).flatten().copied().collect::<BTreeSet<_>>());
 
         let since_ms = lines.iter().map(|line| line.at_ms).min().unwrap_or(0);
         let (books, shelves, counts, mut orders) = futures::try_join!(
@@ -106,7 +120,34 @@ impl Till {
             (item, Offer { book: book.state().clone(), for_sale, counted_ms: counts.get(&item).copied(), orders })
         };
         let offers = books.into_iter().map(offer).collect();
-        Ok(Books { facts: Facts { offers, matched: history.marks.matched() }, by_code })
+        Ok(Books { facts: Facts { offers, matched: history.marks.matched() }, by_code, by_title })
+    }
+
+    /// A till may add a variant to a title, as in `Emma - Paperback`.
+    async fn books_with_title(&self, name: &str) -> Result<Vec<ItemId>, Problem> {
+        let browse = &self.counter.orders.browse;
+        let title =
+            [" - ", " (", " / "].into_iter().fold(name, |title, sign| title.split(sign).next().unwrap_or(title));
+        let request = SearchRequest { q: title.into(), limit: MAX_TITLES, by_title: true, ..SearchRequest::default() };
+        let found = match browse.search(request, &Seen::default()).await {
+            // It has too many words for a search.
+            Err(problem) if problem.status < 500 => return Ok(Vec::new()),
+            found => found?.value.books,
+        };
+        let letters = |text: &str| folded(text).replace(|letter: char| !letter.is_alphanumeric(), "");
+        let names = [letters(name), letters(title)];
+        let has_name = |book: &&ItemState| {
+            names.contains(&letters(&book.title.value)) || names.contains(&letters(&book.full_title()))
+        };
+        let mut items = BTreeSet::new();
+        for book in found.iter().map(|book| book.state()).filter(has_name) {
+            items.insert(book.id);
+            // The search shows the new book and its used copies as one.
+            if let Some(isbn) = book.isbn.value {
+                items.extend(browse.by_code(&isbn.to_string()).await?.items());
+            }
+        }
+        Ok(items.into_iter().collect())
     }
 
     /// Returns the scanned sales, open orders and collected orders of these books.

@@ -1,10 +1,15 @@
 //! Reads a till's file, with what staff have said about this file or an earlier one like it.
 
+use super::PART_LINES;
 use super::Till;
+use super::records::day_of;
+use book_files::plain_table::{RowAnswers, RowFilter};
+use book_files::till_file::reversal;
 use book_files::till_file::{DateEvidence, DateOrder, RowFault, RowOptions, TillColumns, TillLines, TillTable};
 use domain::Problem;
 use domain::till::TillLine;
 use serve::clock;
+use std::collections::BTreeMap;
 
 /// What staff say about a file. Whatever they leave out is remembered from earlier files.
 #[derive(Clone, Debug, Default)]
@@ -13,6 +18,7 @@ pub struct FileChoices {
     pub date_order: Option<DateOrder>,
     /// Unix milliseconds.
     pub begin_ms: Option<u64>,
+    pub rows: RowAnswers,
 }
 
 /// What staff have to say before a file can be read.
@@ -35,6 +41,7 @@ pub struct TillFile {
     pub begin_ms: Option<u64>,
     /// Whether such a file was imported with columns that gave its lines other keys. Its old lines would then look new.
     pub was_read_otherwise: bool,
+    pub rows: RowFilter,
     /// The oldest first.
     pub lines: Vec<TillLine>,
     pub faults: Vec<(u64, RowFault)>,
@@ -42,10 +49,13 @@ pub struct TillFile {
 
 impl Till {
     pub async fn read(&self, table: &TillTable, choices: FileChoices) -> Result<Result<TillFile, Unclear>, Problem> {
+        let settings = self.counter.orders.settings.loaded().await?;
+        let currency = self.counter.orders.currency.confirmed()?;
+        let is_tax_added = settings.pricing.taxes(None, settings.today(), currency).is_added;
         let state = self.records.certain_state().await?;
         let layouts = state.layouts();
         let remembered = || layouts.iter().map(|layout| &layout.columns).find(|columns| table.fits(columns)).cloned();
-        let columns = choices.columns.or_else(remembered).or_else(|| table.square_columns());
+        let columns = choices.columns.or_else(remembered).or_else(|| table.known_columns(is_tax_added));
         let Some(columns) = columns.filter(|columns| table.fits(columns)) else { return Ok(Err(Unclear::Columns)) };
         let layout = layouts.iter().find(|layout| layout.columns.gives_same_keys(&columns));
         let was_read_otherwise = layout.is_none() && remembered().is_some();
@@ -60,11 +70,12 @@ impl Till {
 
         let usual_date_order = date_order.filter(|order| chosen_order.is_none_or(|chosen| chosen == *order));
 
-        let settings = self.counter.orders.settings.loaded().await?;
-        let currency = self.counter.orders.currency.confirmed()?;
-        let is_tax_added = settings.pricing.taxes(None, settings.today(), currency).is_added;
         let options = RowOptions { zone: settings.zone(), currency, is_tax_added, date_order, now_ms: clock::now_ms() };
-        let TillLines { lines, faults } = table.lines(&columns, &options);
+        let mut rows = table.row_filter(&columns, settings.today());
+        self.answers.apply(&mut rows, &choices.rows).await?;
+        let TillLines { mut lines, voided, faults } = table.lines(&columns, &rows, &options);
+        lines.extend(self.reversals(&voided).await?);
+        lines.sort_by_key(|line| line.at_ms);
         let begin_ms = choices.begin_ms.or(layout.map(|layout| layout.begin_ms));
         Ok(Ok(TillFile {
             columns,
@@ -73,8 +84,20 @@ impl Till {
             ambiguous_date,
             begin_ms,
             was_read_otherwise,
+            rows,
             lines,
             faults,
         }))
+    }
+
+    /// Returns a return for each cancelled sale that an earlier file has brought as a valid one.
+    async fn reversals(&self, voided: &[TillLine]) -> Result<Vec<TillLine>, Problem> {
+        let marks = self.records.marks(voided.iter().filter_map(|line| day_of(&line.key)).collect()).await?;
+        let mut sales = BTreeMap::new();
+        for lines in voided.chunks(PART_LINES) {
+            sales.extend(self.sales(&lines.iter().map(|line| marks.ticket(&line.key)).collect::<Vec<_>>()).await?);
+        }
+        let is_sold = |line: &&TillLine| sales.contains_key(&self.order_id(&marks.ticket(&line.key)));
+        Ok(voided.iter().filter(is_sold).map(reversal).collect())
     }
 }

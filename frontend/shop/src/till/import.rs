@@ -4,6 +4,7 @@
 
 use super::facts::{Books, History};
 use super::records::{Batch, Layout, MAX_QUESTIONS, Mark, Ticket, TillState};
+use super::same_receipt::Stamp;
 use super::{CONCURRENT_SALES, PART_LINES, TIME_LIMIT, Till, TillFile};
 use domain::till::TillLine;
 use domain::{ItemId, OperatorName, Problem};
@@ -67,6 +68,8 @@ pub struct ImportPart {
 }
 
 struct Plan {
+    /// With the keys under which they count.
+    lines: Vec<TillLine>,
     history: History,
     books: Books,
     outcomes: Vec<LineOutcome>,
@@ -82,8 +85,10 @@ impl Till {
 
     async fn plan(&self, lines: &[TillLine], begin_ms: u64) -> Result<Plan, Problem> {
         let questions = self.records.certain_state().await?.questions;
+        let mut lines = lines.to_vec();
+        let history =
+            self.settle_keys(lines.iter_mut().filter(|line| line.until_ms >= begin_ms).collect(), &questions).await?;
         let mut new: Vec<&TillLine> = lines.iter().filter(|line| line.until_ms >= begin_ms).collect();
-        let history = self.history(&new).await?;
         let is_new =
             |line: &TillLine| !questions.contains_key(&line.key) && self.open_copies(&history, line) == line.copies;
         new.retain(|line| is_new(line));
@@ -105,7 +110,7 @@ impl Till {
             }
         };
         let outcomes = lines.iter().map(judge).collect();
-        Ok(Plan { history, books, outcomes, room })
+        Ok(Plan { lines, history, books, outcomes, room })
     }
 
     /// Imports some lines of a file, beginning with the one at `start`. It remembers how the file was read.
@@ -141,13 +146,13 @@ impl Till {
             begin_ms,
             used_ms: clock::now_ms(),
         };
-        self.begin_part(lines, &plan, layout).await?;
+        self.begin_part(&plan, layout).await?;
 
-        plan.outcomes = self.sell_lines(lines, &plan, by).await;
+        plan.outcomes = self.sell_lines(&plan, by).await;
         let failures = plan.outcomes.iter_mut().filter(|outcome| **outcome == LineOutcome::Question(None));
         failures.skip(plan.room).for_each(|outcome| *outcome = LineOutcome::Postponed);
         let next = Some(start + plan.outcomes.len()).filter(|next| *next < file.lines.len());
-        self.remember_lines(lines, &plan).await?;
+        self.remember_lines(&plan).await?;
         if next.is_none() {
             let end = |state: &mut TillState| {
                 let last = state.last_import.get_or_insert_default();
@@ -163,8 +168,9 @@ impl Till {
     }
 
     /// Stores what is about to happen, so that Today can report an interruption, and an undo misses no line.
-    async fn begin_part(&self, lines: &[TillLine], plan: &Plan, layout: Layout) -> Result<(), Problem> {
-        let new = lines
+    async fn begin_part(&self, plan: &Plan, layout: Layout) -> Result<(), Problem> {
+        let new = plan
+            .lines
             .iter()
             .zip(&plan.outcomes)
             .filter(|(_, outcome)| !matches!(outcome, LineOutcome::Known | LineOutcome::Early));
@@ -181,6 +187,15 @@ impl Till {
             }
         };
         self.records.change(begin).await?;
+        // An order never has a time in the future, but a till whose clock is ahead has.
+        let is_ahead = |(line, outcome): &(&TillLine, &LineOutcome)| {
+            matches!(outcome, LineOutcome::Sale(_)) && clock::now_ms() < line.until_ms
+        };
+        let stamp =
+            |(line, _): (&TillLine, _)| (plan.history.marks.ticket(&line.key), Mark::Seen(Stamp::from_line(line)));
+        self.records
+            .mark(plan.lines.iter().zip(&plan.outcomes).filter(is_ahead).map(stamp).collect::<Vec<_>>())
+            .await?;
         match batch {
             Some(batch) => self.records.add_to_batch(batch.at_ms, &tickets).await,
             None => Ok(()),
@@ -188,7 +203,7 @@ impl Till {
     }
 
     /// Makes the planned sales until the time is up, and returns the outcomes of the lines up to there.
-    async fn sell_lines(&self, lines: &[TillLine], plan: &Plan, by: &OperatorName) -> Vec<LineOutcome> {
+    async fn sell_lines(&self, plan: &Plan, by: &OperatorName) -> Vec<LineOutcome> {
         let began = Instant::now();
         let record = async |(line, outcome): (&TillLine, &LineOutcome)| {
             let LineOutcome::Sale(item) = outcome else { return outcome.clone() };
@@ -202,15 +217,15 @@ impl Till {
                 }
             }
         };
-        let in_time =
-            stream::iter(lines.iter().zip(&plan.outcomes)).take_while(|_| future::ready(began.elapsed() < TIME_LIMIT));
+        let in_time = stream::iter(plan.lines.iter().zip(&plan.outcomes))
+            .take_while(|_| future::ready(began.elapsed() < TIME_LIMIT));
         in_time.map(record).buffered(CONCURRENT_SALES).collect().await
     }
 
     /// Stores the lines that have made no order.
-    async fn remember_lines(&self, lines: &[TillLine], plan: &Plan) -> Result<(), Problem> {
+    async fn remember_lines(&self, plan: &Plan) -> Result<(), Problem> {
         let (mut marks, mut questions) = (Vec::new(), Vec::new());
-        for (line, outcome) in lines.iter().zip(&plan.outcomes) {
+        for (line, outcome) in plan.lines.iter().zip(&plan.outcomes) {
             match outcome {
                 LineOutcome::Question(_) => questions.push(line.clone()),
                 // The shop may list the article later, and this line would then take a copy of its first delivery.

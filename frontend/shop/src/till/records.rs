@@ -5,6 +5,7 @@
 //! lists the lines of the last import, for its undo.
 
 use super::CONCURRENCY;
+use super::same_receipt::Stamp;
 use book_files::till_file::{DateOrder, TillColumns};
 use domain::calendar::{Date, parse_day};
 use domain::till::TillLine;
@@ -79,6 +80,8 @@ pub(super) enum Mark {
     Final,
     /// This order had already sold this many copies of the book, so the line did not take them again.
     Matched(OrderNumber, ItemId, u32),
+    /// Its time and price, where no order has them.
+    Seen(Stamp),
     Undoing,
     Undone,
 }
@@ -92,6 +95,7 @@ impl Mark {
             Self::Dismissed => ticket.into(),
             Self::Final => format!("{ticket} f"),
             Self::Matched(order, item, copies) => format!("{ticket} m {order} {item} {copies}"),
+            Self::Seen(Stamp { minute, price, copies }) => format!("{ticket} s {minute} {price} {copies}"),
             Self::Undoing => format!("{ticket} u"),
             Self::Undone => format!("{ticket} x"),
         }
@@ -103,6 +107,11 @@ impl Mark {
             [] => Self::Dismissed,
             ["f"] => Self::Final,
             ["m", order, item, copies] => Self::Matched(order.parse().ok()?, item.parse().ok()?, copies.parse().ok()?),
+            ["s", minute, price, copies] => Self::Seen(Stamp {
+                minute: minute.parse().ok()?,
+                price: price.parse().ok()?,
+                copies: copies.parse().ok()?,
+            }),
             ["u"] => Self::Undoing,
             ["x"] => Self::Undone,
             _ => return None,
@@ -134,8 +143,14 @@ impl Marks {
         let settled = |mark: &Mark| match mark {
             Mark::Dismissed | Mark::Final | Mark::Undoing | Mark::Undone => line.copies,
             Mark::Matched(_, _, copies) => *copies,
+            Mark::Seen(_) => 0,
         };
         line.copies.saturating_sub(self.0.get(&self.ticket(&line.key)).into_iter().flatten().map(settled).sum())
+    }
+
+    pub(super) fn stamps(&self, ticket: &Ticket) -> Vec<Stamp> {
+        let marks = self.0.get(ticket).into_iter().flatten();
+        marks.filter_map(|mark| if let Mark::Seen(stamp) = mark { Some(*stamp) } else { None }).collect()
     }
 
     pub(super) fn interrupted_undos(&self) -> Vec<Ticket> {

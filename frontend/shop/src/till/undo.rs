@@ -20,8 +20,8 @@ pub struct UndoPart {
 }
 
 enum Undoing {
-    /// With the sale to take back, if the line has one.
-    Due(Option<Box<Order>>),
+    /// With the sales to take back, if the line has any.
+    Due(Vec<Order>),
     Kept,
     Done,
 }
@@ -35,9 +35,13 @@ impl Till {
         self.records.mark(tickets.iter().zip(&states).filter_map(due).map(|ticket| (ticket, Mark::Undoing))).await?;
 
         let began = Instant::now();
-        let take_back = async |state: &Undoing| match state {
-            Undoing::Due(Some(order)) => Box::pin(self.counter.undo_hand_over(Order::clone(order), by)).await.map(drop),
-            Undoing::Due(None) | Undoing::Kept | Undoing::Done => Ok(()),
+        let take_back = async |state: &Undoing| {
+            if let Undoing::Due(orders) = state {
+                for order in orders {
+                    Box::pin(self.counter.undo_hand_over(order.clone(), by)).await?;
+                }
+            }
+            Ok::<_, Problem>(())
         };
         let in_time = stream::iter(&states).take_while(|_| future::ready(began.elapsed() < TIME_LIMIT));
         let done = in_time.map(take_back).buffered(CONCURRENT_SALES).try_collect::<Vec<()>>().await?.len();
@@ -51,17 +55,19 @@ impl Till {
 
     async fn undoings(&self, tickets: &[Ticket]) -> Result<Vec<Undoing>, Problem> {
         let marks = self.records.marks(tickets.iter().filter_map(|ticket| day_of(&ticket.key)).collect()).await?;
-        let mut orders = self.sales(tickets).await?;
-        let sales: Vec<_> = tickets.iter().map(|ticket| orders.remove(&self.order_id(ticket)).map(Box::new)).collect();
+        let ids: Vec<_> = tickets.iter().map(|ticket| [self.order_id(ticket), self.rest_id(ticket)]).collect();
+        let mut orders = self.counter.orders.orders.by_ids(ids.as_flattened()).await?;
+        let sales: Vec<Vec<Order>> =
+            ids.iter().map(|ids| ids.iter().filter_map(|id| orders.remove(id)).collect()).collect();
         let items: Vec<ItemId> = sales.iter().flatten().flat_map(|order| &order.lines).map(|line| line.item).collect();
-        let since_ms = sales.iter().flatten().map(|order| order.reached_ms()).min().unwrap_or(0);
+        let since_ms = sales.iter().flatten().map(Order::reached_ms).min().unwrap_or(0);
         let counts = self.counter.catalogs.last_counts(&items, since_ms).await?;
         // After a return or a count, taking the sale back would add a copy that is not there, or the next import would take one too many.
         let is_corrected = |order: &Order| {
             let is_counted = |item| counts.get(&item).is_some_and(|counted_ms| *counted_ms > order.reached_ms());
             order.lines.iter().any(|line| order.returned_units(line.item) > 0 || is_counted(line.item))
         };
-        let state = |(ticket, sale): (&Ticket, Option<Box<Order>>)| undoing(&marks, ticket, sale, is_corrected);
+        let state = |(ticket, sale): (&Ticket, Vec<Order>)| undoing(&marks, ticket, sale, is_corrected);
         Ok(tickets.iter().zip(sales).map(state).collect())
     }
 
@@ -99,14 +105,12 @@ impl Till {
     }
 }
 
-fn undoing(marks: &Marks, ticket: &Ticket, sale: Option<Box<Order>>, is_corrected: impl Fn(&Order) -> bool) -> Undoing {
+fn undoing(marks: &Marks, ticket: &Ticket, sales: Vec<Order>, is_corrected: impl Fn(&Order) -> bool) -> Undoing {
     if marks.has(ticket, Mark::Undone) {
         Undoing::Done
-    } else if !marks.has(ticket, Mark::Undoing)
-        && (marks.has(ticket, Mark::Final) || sale.as_deref().is_some_and(is_corrected))
-    {
+    } else if !marks.has(ticket, Mark::Undoing) && (marks.has(ticket, Mark::Final) || sales.iter().any(is_corrected)) {
         Undoing::Kept
     } else {
-        Undoing::Due(sale)
+        Undoing::Due(sales)
     }
 }

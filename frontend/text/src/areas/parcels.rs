@@ -42,11 +42,11 @@ texts! {
             en { One: "{rows} row can’t be used, and changes nothing:", Other: "{rows} rows can’t be used, and change nothing:" },
             de { One: "{rows} Zeile ist nicht verwendbar und ändert nichts:", Other: "{rows} Zeilen sind nicht verwendbar und ändern nichts:" };
         shipped(orders):
-            en { One: "{orders} order is now shipped, with its tracking number.", Other: "{orders} orders are now shipped, with their tracking numbers." },
-            de { One: "{orders} Bestellung ist jetzt mit Sendungsnummer versendet.", Other: "{orders} Bestellungen sind jetzt mit Sendungsnummer versendet." };
+            en { One: "{orders} order is now shipped.", Other: "{orders} orders are now shipped." },
+            de { One: "{orders} Bestellung ist jetzt versandt.", Other: "{orders} Bestellungen sind jetzt versandt." };
         no_link:
-            en "No tracking link, because the carrier is unknown. A column “Carrier” can name it.",
-            de "Ohne Link zur Sendungsverfolgung, weil der Versanddienst unbekannt ist. Eine Spalte „Carrier“ kann ihn nennen.";
+            en "No tracking link, because the carrier is unknown. A column “Tracking URL” can give one.",
+            de "Kein Link zur Sendung, weil der Versanddienst unbekannt ist. Eine Spalte „Tracking URL“ kann ihn angeben.";
         adds_number: en "Already shipped. This adds the number.", de "Schon versendet. Die Nummer wird nachgetragen.";
         replaces(old): en "Tick to replace the number {old}.", de "Ankreuzen, um die Nummer {old} zu ersetzen.";
         shared(orders):
@@ -60,11 +60,12 @@ texts! {
             de "Wenn die Nummer stimmt, drücken Sie die Schaltfläche noch einmal.";
         no_order(text): en "“{text}” isn’t one of your order numbers.", de "„{text}“ ist keine Ihrer Bestellnummern.";
         order_missing: en "The order number is missing.", de "Die Bestellnummer fehlt.";
-        no_number(order): en "{order} has no tracking number.", de "{order} hat keine Sendungsnummer.";
+        no_number: en "No tracking number", de "Keine Sendungsnummer";
+        tick_without_number: en "Tick to ship it without one.", de "Haken Sie die Bestellung an, um sie ohne Nummer zu versenden.";
         rounded(order):
             en "A spreadsheet has rounded the tracking number of {order}. Upload the label service’s file without saving it in a spreadsheet first.",
             de "Eine Tabellenkalkulation hat die Sendungsnummer von {order} gerundet. Laden Sie die Datei des Versanddienstes hoch, ohne sie vorher dort zu speichern.";
-        voided(order): en "The label for {order} was cancelled or refunded.", de "Die Versandmarke für {order} wurde storniert oder erstattet.";
+
         second_number(order, line):
             en "{order} already has another number in row {line}, and an order can have only one.",
             de "{order} hat in Zeile {line} schon eine andere Nummer, und eine Bestellung kann nur eine haben.";
@@ -76,6 +77,39 @@ texts! {
         long_file(rows):
             en "The file is too long. It can have up to {rows} rows.",
             de "Die Datei ist zu lang. Sie kann bis zu {rows} Zeilen haben.";
+        unread_columns(names): en "These columns aren’t read: {names}.", de "Diese Spalten werden nicht gelesen: {names}.";
+        which_rows: en "Which rows count?", de "Welche Zeilen zählen?";
+        other_columns: en "Leave rows out by another column", de "Zeilen nach einer anderen Spalte auslassen";
+        answers_are_kept: en "Your answers also apply to later files.", de "Ihre Antworten gelten auch für spätere Dateien.";
+        rows_count: en "Use these rows", de "Zeilen verwenden";
+        leave_rows_out: en "Leave them out", de "Zeilen auslassen";
+        rows_are_returns: en "They are returns", de "Es sind Rückgaben";
+        value_rows(rows, value):
+            en { One: "{value} ({rows} row)", Other: "{value} ({rows} rows)" },
+            de { One: "{value} ({rows} Zeile)", Other: "{value} ({rows} Zeilen)" };
+        quoted(text): en "“{text}”", de "„{text}“";
+        empty_cell: en "empty", de "leer";
+        filled_cell: en "filled in", de "ausgefüllt";
+        past_day: en "a day in the past", de "ein vergangener Tag";
+        later_day: en "a day to come", de "ein künftiger Tag";
+        rows_left_out(rows, lines, column, value):
+            en {
+                One: "Row {lines} is left out, because “{column}” is {value}.",
+                Other: "{rows} rows are left out, because “{column}” is {value}: {lines}.",
+            },
+            de {
+                One: "Zeile {lines} wird ausgelassen, denn „{column}“ ist {value}.",
+                Other: "{rows} Zeilen werden ausgelassen, denn „{column}“ ist {value}: {lines}.",
+            };
+        rows_unclear(rows, lines, column, value):
+            en {
+                One: "In row {lines}, “{column}” is {value}. Please say whether that row counts.",
+                Other: "In {rows} rows, “{column}” is {value}: {lines}. Please say whether they count.",
+            },
+            de {
+                One: "In Zeile {lines} ist „{column}“ {value}. Bitte geben Sie an, ob sie zählt.",
+                Other: "In {rows} Zeilen ist „{column}“ {value}: {lines}. Bitte geben Sie an, ob sie zählen.",
+            };
         empty_file: en "The file is empty. Choose another one.", de "Die Datei ist leer. Wählen Sie eine andere.";
         unreadable(reason): en "The file can’t be read: {reason}", de "Die Datei lässt sich nicht lesen: {reason}";
     }

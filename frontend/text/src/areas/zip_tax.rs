@@ -54,6 +54,20 @@ texts! {
         bad_rows(rows):
             en { One: "Nothing was changed. Correct this row, and upload the file again.", Other: "Nothing was changed. Correct these {rows} rows, and upload the file again." },
             de { One: "Nichts wurde geändert. Korrigieren Sie diese Zeile, und laden Sie die Datei erneut hoch.", Other: "Nichts wurde geändert. Korrigieren Sie diese {rows} Zeilen, und laden Sie die Datei erneut hoch." };
+        too_many_codes(most): en "A table can have up to {most} ZIP codes.", de "Eine Tabelle kann bis zu {most} ZIP-Codes enthalten.";
+        all_left_out: en "All rows are left out, so nothing was changed.", de "Alle Zeilen werden ausgelassen. Es wurde daher nichts geändert.";
+        all_below_state:
+            en "Nothing was changed. Every rate in this file is below your rate for its state, so these can’t be combined rates. The file probably has only the local shares. Use one that includes the state’s tax.",
+            de "Nichts wurde geändert. Jeder Satz der Datei liegt unter Ihrem Satz für den Bundesstaat. Sie enthält also wohl nur die örtlichen Anteile. Verwenden Sie eine Datei mit den Gesamtsätzen.";
+        some_below_state(codes):
+            en {
+                One: "{codes} ZIP code has a rate below your rate for its state. Check that the file has combined rates, and not only the local shares.",
+                Other: "{codes} ZIP codes have a rate below your rate for their state. Check that the file has combined rates, and not only the local shares.",
+            },
+            de {
+                One: "Bei {codes} ZIP-Code liegt der Satz unter dem des Bundesstaats. Prüfen Sie, ob die Datei Gesamtsätze enthält und nicht nur die örtlichen Anteile.",
+                Other: "Bei {codes} ZIP-Codes liegt der Satz unter dem des Bundesstaats. Prüfen Sie, ob die Datei Gesamtsätze enthält und nicht nur die örtlichen Anteile.",
+            };
         more_rows(rows): en "… and {rows} more.", de "… und {rows} weitere.";
         invalid_code(text): en "“{text}” isn’t a ZIP code.", de "„{text}“ ist kein ZIP-Code.";
         no_state: en "The state is missing.", de "Der Bundesstaat fehlt.";

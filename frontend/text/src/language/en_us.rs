@@ -756,7 +756,7 @@ translation! {
         ship: "Ship the selected orders";
         replaces(old): "Check the box to replace the number {old}.";
         shared(orders): "This number also belongs to another customer’s package ({orders}). Check it before you go on.";
-        voided(order): "The label for {order} was canceled or refunded.";
+        tick_without_number: "Check the box to ship it without one.";
         is_collection: "This order is for store pickup.";
     }
     payments {

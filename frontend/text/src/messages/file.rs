@@ -15,8 +15,8 @@ wording! {
             en "this type of file can’t be imported. Use a CSV, Excel or ONIX file",
             de "Dieser Dateityp lässt sich nicht importieren. Verwenden Sie eine CSV-, Excel- oder ONIX-Datei";
         TillSales:
-            en "this file lists your till’s sales, not your stock, so it belongs under “Till sales”",
-            de "Diese Datei enthält die Verkäufe Ihrer Kasse und nicht Ihren Bestand. Sie gehört unter „Kassenverkäufe“";
+            en "this file lists your till’s sales, not your stock, so it belongs under “Till sales”. If it does list your stock, remove its column of times",
+            de "Diese Datei enthält die Verkäufe Ihrer Kasse und nicht Ihren Bestand. Sie gehört unter „Kassenverkäufe“. Enthält sie doch Ihren Bestand, entfernen Sie die Spalte mit den Uhrzeiten";
         Pdf:
             en "books can’t be imported from a PDF. Ask for a CSV, Excel or ONIX file",
             de "Aus einem PDF lassen sich keine Bücher importieren. Bitten Sie um eine CSV-, Excel- oder ONIX-Datei";
@@ -265,6 +265,9 @@ wording! {
         CoversImported(n, failed):
             en "Covers imported: {n}. Not imported: {failed}.",
             de "Importierte Cover: {n}. Nicht importiert: {failed}.";
+        WithoutIsbn(n):
+            en "New items with no ISBN or author that count as books: {n}",
+            de "Neue Artikel ohne ISBN und Autor, die als Bücher gelten: {n}";
         TaxedAsBooks(n):
             en "New items with no ISBN or tax class, which are taxed as books: {n}. Set a tax class for any that aren’t books",
             de "Neue Artikel ohne ISBN und Steuerklasse, die wie Bücher besteuert werden: {n}. Weisen Sie anderen Waren die passende Steuerklasse zu";

@@ -182,6 +182,7 @@ wording! {
         SalePrice(price):
             en "the sale price of {price} isn’t imported. The regular price is used instead",
             de "Der Angebotspreis {price} wird nicht übernommen. Es gilt der reguläre Preis";
+        ZeroSalePrice: en "the sale isn’t imported, because its price is 0", de "Das Angebot wird nicht übernommen, weil sein Preis 0 ist";
         SaleOfFixedPrice:
             en "the sale isn’t imported, because this book has a fixed price",
             de "Das Angebot wird nicht übernommen, weil dieses Buch preisgebunden ist";

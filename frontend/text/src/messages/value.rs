@@ -82,6 +82,7 @@ wording! {
         TaxClass:
             en "the tax class must be one word of up to 30 letters, such as books, standard or e-books",
             de "Die Steuerklasse muss ein Wort aus höchstens 30 Buchstaben sein, etwa books, standard oder e-books";
+        YesOrNo: en "it must be yes or no", de "Möglich ist nur ja oder nein";
         Language:
             en "this language isn’t recognised. Use a code or name such as en or English",
             de "Diese Sprache ist nicht bekannt; möglich ist etwa de oder Deutsch";

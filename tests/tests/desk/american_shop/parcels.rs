@@ -2,9 +2,10 @@
 
 use super::{BUYER, MADISON, MILWAUKEE, PORTLAND, customer, order, reload, start, upload};
 use serde_json::json;
+use tests::desk::{sends_file, with_file};
 use tests::service::Service;
 use tests::trade::PlacedOrder;
-use tests::{Answer, between};
+use tests::{Answer, between, hidden};
 
 const PAGE: &str = "/desk/orders/parcels";
 const FIRST: &str = "9400111899223197428490";
@@ -85,4 +86,36 @@ async fn a_file_of_tracking_numbers_ships_its_orders_once() {
     service.desk.opens(&orders[0].desk).await.has_text(&[FIRST]);
     let mails = service.smtp.mails();
     assert_eq!(mails.iter().filter(|mail| mail.text.contains(FIRST) && mail.text.contains(&orders[0].link)).count(), 1);
+}
+
+#[tokio::test]
+async fn void_labels_ship_nothing_and_answers_are_remembered() {
+    let service = start().await;
+    let mut orders = Vec::new();
+    for town in [MADISON, MILWAUKEE, PORTLAND, MADISON] {
+        orders.push(order(&service, town, "").await);
+        orders[orders.len() - 1].advance(&service, "packed").await;
+    }
+    let [void, odd, untracked, twice] = [0, 1, 2, 3].map(|place| orders[place].short_number());
+    let file = format!(
+        "Order ID,Tracking number,Carrier,Voided,Label state,Tracking URL,Weight\n{void},{FIRST},USPS,TRUE,,,1\n\
+         {odd},H01HYA0012345678,Evri,FALSE,Klar,https://parcels.example/H01,2\n{untracked},Untracked,USPS,FALSE,Printed,,3\n\
+         {twice},{FIRST} {SECOND},stamps_com,FALSE,Printed,,4\n"
+    );
+    let preview = upload(&service, PAGE, &file).await;
+    preview.has_text(&["Row 2 is left out, because “Voided” is “TRUE”", "In row 3, “Label state” is “Klar”", "Weight"]);
+    ship(&service, preview.has_text(&["The file has several numbers"])).await.has_text(&["1 order is now shipped"]);
+
+    let field = between(between(&preview.text, "“Klar” (1 row)", "</select>"), "name=\"", "\"");
+    let [token, packed] = ["token", "packed"].map(|name| hidden(&preview.text, name).expect("a form"));
+    let answer = [("token", token.as_bytes()), ("packed", packed.as_bytes()), (field, b"counts")];
+    sends_file(&service.desk, &format!("{PAGE}/upload"), with_file(&answer, "", "")).await.has_text(&["Evri H01"]);
+    ship(&service, &upload(&service, PAGE, &file).await).await.has_text(&["1 order is now shipped"]);
+    let mut states = Vec::new();
+    for order in &orders {
+        let json = reload(&service, order).await;
+        states.push(json!([json["fulfilment"], json["tracking"]["link"]]));
+    }
+    let link = "https://parcels.example/H01";
+    assert_eq!(json!(states), json!([["packed", null], ["shipped", link], ["shipped", null], ["packed", null]]));
 }

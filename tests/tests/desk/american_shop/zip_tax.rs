@@ -93,6 +93,16 @@ async fn a_table_of_the_whole_country_reaches_every_frontend() {
 }
 
 #[tokio::test]
+async fn local_shares_are_no_table_and_a_range_is_one() {
+    let service = start().await;
+    let shares = upload(&service, PAGE, "State,ZIP,Rate\nWI,53703,0.5\nWI,53202,2.9\n").await;
+    shares.has_status(422).has_text(&["these can’t be combined rates"]);
+    upload(&service, PAGE, "ZIP,Rate\n53703,0.5\n53202,7.9\n").await.has_text(&["1 ZIP code has a rate below"]);
+    use_table(&service, "State,ZIP,Rate,End date\nWI,53201-53210,5.6,2020-12-31\nWI,53201-53210,7.9,\n").await;
+    assert_eq!(tax_in(&service, MILWAUKEE).await, 237);
+}
+
+#[tokio::test]
 async fn a_corrected_invoice_is_reported_under_its_new_address() {
     let service = start().await;
     use_table(&service, TABLE).await;

@@ -372,7 +372,11 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64, purchases: u32) {
         total(service, "gift-cards.csv", "written_off").await,
         3000 * i64::try_from(lost_disputes).expect("few")
     );
-    let sum = format!("Outstanding at the end €{}.{:02}", on_cards / 100, on_cards % 100);
+    let euros = |cents: i64| match cents / 100_000 {
+        0 => format!("€{}.{:02}", cents / 100, cents % 100),
+        thousands => format!("€{thousands},{:03}.{:02}", cents / 100 % 1000, cents % 100),
+    };
+    let sum = format!("Outstanding at the end {}", euros(on_cards));
     service.desk.opens("/desk/reports").await.has_text(&[&sum]);
     assert_eq!(total(service, "takings.csv", "gross").await, received);
     assert_eq!(total(service, "invoices.csv", "gross").await, received);

@@ -2,11 +2,12 @@
 
 use book_files::{ColumnNames, TableRow};
 use domain::OrderNumber;
+use domain::tracking::several_numbers;
 use domain::tracking::{Tracking, carrier_of_number, parcel_number};
 use std::collections::BTreeMap;
 use text::Texts;
 
-/// The order, the tracking number, the carrier, the service, and the state of the label. Click & Drop has an order number of its
+/// The order, the tracking number, the carrier, the service and the link. Click & Drop has an order number of its
 /// own beside ours, so that name comes late.
 pub(super) const COLUMNS: ColumnNames<5> = [
     &[
@@ -23,10 +24,12 @@ pub(super) const COLUMNS: ColumnNames<5> = [
         "referenz",
     ],
     &["trackingnumber", "trackingno", "trackingcode", "trackingid", "tracking", "sendungsnummer"],
-    &["carrier", "shippingcarrier", "versanddienst"],
+    &["carrier", "shippingcarrier", "carriercode", "carriername", "courier", "versanddienst"],
     &["service", "shippingservice", "shippingmethod"],
-    &["status", "labelstatus"],
+    &["trackingurl", "trackinglink", "trackingpage", "sendungsverfolgung"],
 ];
+/// What a file may have in the place of a number if there is to be none, in lower case.
+const UNTRACKED: [&str; 5] = ["untracked", "not tracked", "no tracking", "ohne", "keine"];
 /// The digits of a number that a spreadsheet keeps.
 const EXACT_DIGITS: usize = 15;
 
@@ -34,9 +37,18 @@ const EXACT_DIGITS: usize = 15;
 pub(super) struct Parcel {
     pub(super) line: u64,
     pub(super) order: OrderNumber,
-    pub(super) tracking: Tracking,
-    /// Whether a later row has another number for the order, as after a label was printed again.
+    /// `None` for a parcel without a number.
+    pub(super) tracking: Option<Tracking>,
+    /// Whether the file says that it has none on purpose. An empty cell may also mean that no label was bought.
+    pub(super) is_untracked: bool,
+    /// Whether the file has another number for the order, as after a label was printed again.
     pub(super) has_other_number: bool,
+}
+
+impl Parcel {
+    pub(super) fn number(&self) -> &str {
+        self.tracking.as_ref().map_or("", Tracking::number)
+    }
 }
 
 /// Returns the parcels, each order once, and the lines and faults of the other rows.
@@ -56,7 +68,8 @@ pub(super) fn read(rows: &[TableRow<5>], texts: Texts) -> (Vec<Parcel>, Vec<(u64
         match parcels.get_mut(position) {
             None => parcels.push(parcel),
             // Some services write a row for each article.
-            Some(first) if first.tracking.number() == parcel.tracking.number() => (),
+            Some(first) if parcel.tracking.is_none() || first.number() == parcel.number() => (),
+            Some(first) if first.tracking.is_none() => *first = parcel,
             Some(first) => {
                 first.has_other_number = true;
                 faults.push((row.line, texts.parcels().second_number(parcel.order.short(), first.line)));
@@ -68,29 +81,31 @@ pub(super) fn read(rows: &[TableRow<5>], texts: Texts) -> (Vec<Parcel>, Vec<(u64
 
 fn read_row(row: &TableRow<5>, texts: Texts) -> Result<Parcel, String> {
     let words = texts.parcels();
-    let [order, number, carrier, service, status] = &row.cells;
+    let [order, number, carrier, service, link] = &row.cells;
     if order.is_empty() {
         return Err(words.order_missing().into());
     }
     // Plain digits are more likely a number of the label service than the long form of ours.
     let short = Some(order.trim_start_matches('#')).filter(|text| text.starts_with(char::is_alphabetic));
     let order: OrderNumber = short.and_then(|text| text.parse().ok()).ok_or_else(|| words.no_order(order))?;
-    if ["refund", "cancel", "void"].iter().any(|word| status.to_lowercase().contains(word)) {
-        return Err(words.voided(order.short()));
-    }
     if is_rounded(number, row.are_numbers[1]) {
         return Err(words.rounded(order.short()));
     }
-    let by_number = || carrier_of_number(&parcel_number(number));
-    let carrier = match Tracking::known_carrier(carrier) {
-        None if carrier.is_empty() => Tracking::known_carrier(service).or_else(by_number).unwrap_or_default(),
-        known => known.unwrap_or(carrier),
-    };
-    match Tracking::from_input(carrier, number, "") {
-        Ok(Some(tracking)) => Ok(Parcel { line: row.line, order, tracking, has_other_number: false }),
-        Ok(None) => Err(words.no_number(order.short())),
-        Err(error) => Err(format!("{}: {}", order.short(), crate::orders::tracking::explain(error, number, texts))),
-    }
+    let is_untracked = UNTRACKED.iter().any(|words| number.to_lowercase().contains(words));
+    let first_number = several_numbers(number);
+    // A text without a digit only holds the place of a number.
+    let number =
+        first_number.or(Some(number.as_str()).filter(|text| text.contains(|letter| ('1'..='9').contains(&letter))));
+    let number = number.unwrap_or_default();
+    let by_service = || Tracking::known_carrier(service).filter(|_| carrier.is_empty());
+    let known =
+        Tracking::known_carrier(carrier).or_else(by_service).or_else(|| carrier_of_number(&parcel_number(number)));
+    let read = |link| Tracking::from_input(known.unwrap_or(carrier), number, link);
+    // Services write a link even where its number is missing. One that the shop can't take is no reason to keep a parcel back.
+    let tracking = read(if number.is_empty() && !row.cells[1].is_empty() { "" } else { link }).or_else(|_| read(""));
+    let tracking = tracking
+        .map_err(|error| format!("{}: {}", order.short(), crate::orders::tracking::explain(error, number, texts)))?;
+    Ok(Parcel { line: row.line, order, tracking, is_untracked, has_other_number: first_number.is_some() })
 }
 
 /// Whether a spreadsheet has taken a long tracking number for an amount: `9.40011E+21`, or `9400111899223190000000`.
@@ -104,11 +119,16 @@ fn is_rounded(number: &str, is_stored_as_number: bool) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use book_files::plain_table::{PlainTable, Subject};
     use text::ENGLISH;
 
     fn describe(file: &str) -> Vec<String> {
-        let (parcels, faults) = read(&book_files::read_table(file.as_bytes(), COLUMNS, 20).expect("a table"), ENGLISH);
-        let parcels = parcels.iter().map(|parcel| format!("{} {}", parcel.order.short(), parcel.tracking.label()));
+        let table = PlainTable::with_columns(file.as_bytes(), COLUMNS, 20).expect("a table");
+        let places = table.places(COLUMNS);
+        let filter = table.row_filter(Subject::Parcels, &places, domain::calendar::Date::MIN);
+        let (parcels, faults) = read(&table.rows(places, &filter), ENGLISH);
+        let label = |parcel: &Parcel| parcel.tracking.as_ref().map_or("untracked".into(), Tracking::label);
+        let parcels = parcels.iter().map(|parcel| format!("{} {}", parcel.order.short(), label(parcel)));
         parcels.chain(faults.iter().map(|(line, fault)| format!("{line}: {fault}"))).collect()
     }
 
@@ -132,11 +152,10 @@ mod tests {
         let words = ENGLISH.parcels();
         let expected = [
             "A1 USPS 9400111899223197428506".to_owned(),
-            format!("2: {}", words.voided("A1")),
+            "A4 untracked".to_owned(),
             format!("5: {}", words.second_number("A1", 3)),
             format!("6: {}", words.rounded("A2")),
             format!("7: {}", words.rounded("A3")),
-            format!("8: {}", words.no_number("A4")),
             format!("9: {}", words.no_order("1001")),
         ];
         assert_eq!(describe(file), expected);

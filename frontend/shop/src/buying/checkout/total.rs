@@ -55,7 +55,9 @@ impl Checkout {
     pub async fn contents(&self, items: impl Iterator<Item = ItemId>, seen: &Seen) -> Result<Contents, Problem> {
         for result in join_all(items.map(|item| self.browse.book(item, seen))).await {
             match result {
-                Ok(found) if !found.value.state().tax_class().is_books() => return Ok(Contents::OtherGoods),
+                Ok(found) if !found.value.state().tax_class().is_books() || !found.value.state().is_book() => {
+                    return Ok(Contents::OtherGoods);
+                }
                 // The catalog's refusal says which article is unknown.
                 Ok(_) | Err(BrowseError::NoSuchItem(_)) => (),
                 Err(error) => return Err(error.into()),

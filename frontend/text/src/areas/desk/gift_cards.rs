@@ -154,7 +154,7 @@ texts! {
             de "Die Tabellenkalkulation hat diesen Code wie eine Zahl gerundet. Exportieren Sie die Liste neu und importieren Sie sie, ohne sie dort zu speichern.";
         bad_balance: en "The balance isn’t an amount in your shop’s currency.", de "Das Guthaben ist kein Betrag in der Währung Ihres Shops.";
         bad_expiry: en "The expiry date isn’t clear. Write it like 2028-01-31.", de "Das Ablaufdatum ist nicht eindeutig. Schreiben Sie es wie 2028-01-31.";
-        inactive: en "The file doesn’t list this card as active.", de "Die Datei führt diesen Gutschein nicht als aktiv.";
+
         repeated: en "This code is in the file twice, with different balances or dates.", de "Dieser Code steht mit verschiedenen Guthaben oder Daten zweimal in der Datei.";
 
         report_hint: en "A card counts towards your sales when it’s spent, not when it’s sold.", de "Der Verkauf eines Gutscheins ist kein Umsatz. Er zählt beim Einlösen.";

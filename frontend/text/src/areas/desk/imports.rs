@@ -247,6 +247,20 @@ texts! {
             en "None: they are sold out until I count them or import their quantities",
             de "Keines: Sie bleiben ausverkauft, bis ich sie zähle oder den Bestand importiere";
         one_copy_each: en "One: I have at least one copy of each", de "Eines: Ich habe von jedem mindestens ein Exemplar";
+        without_isbn(items):
+            en { One: "{items} new item has no ISBN. What is it?", Other: "{items} new items have no ISBN. What are they?" },
+            de { One: "{items} neuer Artikel hat keine ISBN. Was ist es?", Other: "{items} neue Artikel haben keine ISBN. Was sind sie?" };
+        category_without_isbn(items, category):
+            en {
+                One: "{items} new item in “{category}” has no ISBN. What is it?",
+                Other: "{items} new items in “{category}” have no ISBN. What are they?",
+            },
+            de {
+                One: "{items} neuer Artikel in „{category}“ hat keine ISBN. Was ist es?",
+                Other: "{items} neue Artikel in „{category}“ haben keine ISBN. Was sind sie?",
+            };
+        they_are_books: en "Books", de "Bücher";
+        they_are_goods: en "Other goods, such as bags or mugs", de "Andere Waren wie Taschen oder Tassen";
         zero_price_question:
             en "Some new books have a price of zero. Are they really free?",
             de "Einige neue Bücher haben den Preis null. Sind sie wirklich kostenlos?";

@@ -8,7 +8,7 @@ texts! {
         import_link: en "Import till sales", de "Kassenverkäufe importieren";
         file: en "Sales file from your till", de "Verkaufsdatei aus Ihrer Kasse";
         file_hint:
-            en "A CSV or Excel file with a row for each item sold. In Square, export the “Detail CSV” of the report “Item Sales”. Files may overlap, because each sale counts only once.",
+            en "A CSV or Excel file with a row for each item sold. Those of Lightspeed, Shopify, SumUp and Zettle are recognised. In Square, export the “Detail CSV” of the report “Item Sales”. Files may overlap, because each sale counts only once.",
             de "Eine CSV- oder Excel-Datei mit einer Zeile je verkauftem Artikel. Dateien dürfen sich überschneiden, denn jeder Verkauf zählt nur einmal.";
         stays_online:
             en "A copy that you sell at the till can still be ordered online until you import that sale.",
@@ -66,6 +66,10 @@ texts! {
         total_hint: en "If you choose both, the line total counts.", de "Wählen Sie beide, gilt die Zeilensumme.";
         with_tax: en "including tax", de "mit Steuer";
         without_tax: en "before tax", de "ohne Steuer";
+        discount: en "Discount still to be taken off", de "Noch abzuziehender Rabatt";
+        discount_hint: en "Only if the amount above is before the discount.", de "Nur wenn der Betrag oben den Rabatt noch nicht enthält.";
+        tax: en "Tax still to be added", de "Noch hinzuzurechnende Steuer";
+        tax_hint: en "Only if the amount above is before tax.", de "Nur wenn der Betrag oben die Steuer noch nicht enthält.";
         name: en "Name of the item", de "Bezeichnung";
         date_title: en "How does your till write dates?", de "Wie schreibt Ihre Kasse das Datum?";
         date_order: en "Order of day and month", de "Reihenfolge von Tag und Monat";
@@ -221,6 +225,17 @@ texts! {
         several_text:
             en "The code and the price don’t show for certain which of your books was meant.",
             de "Aus Code und Preis geht nicht sicher hervor, welches Ihrer Bücher gemeint war.";
+        only_title: en "Was it this book?", de "War es dieses Buch?";
+        only_title_text:
+            en "The line has no barcode or SKU, but you have a book with this title.",
+            de "Die Zeile hat weder Barcode noch Artikelnummer, aber Sie führen ein Buch mit diesem Titel.";
+        was_this_book: en "Yes, take it from the stock", de "Ja, vom Bestand abziehen";
+        same_receipt: en "Is this the receipt that you imported before?", de "Ist das der schon importierte Bon?";
+        same_receipt_text:
+            en "An earlier file had this book on a receipt with the same number, but at another time or price. Two tills may use the same numbers.",
+            de "Eine frühere Datei hatte dieses Buch auf einem Bon mit derselben Nummer, aber zu anderer Zeit oder zu einem anderen Preis. Zwei Kassen können dieselben Nummern vergeben.";
+        was_same_receipt: en "Yes, it’s the same", de "Ja, es ist derselbe";
+        own_receipt: en "No, it’s another receipt", de "Nein, es ist ein anderer Bon";
         unknown: en "Which book is this?", de "Welches Buch ist das?";
         unknown_text(code):
             en "No book in your catalogue has the code {code}. If one should have it, correct that book and come back.",
