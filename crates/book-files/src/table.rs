@@ -350,7 +350,9 @@ impl Table {
             }
         }
         row.cells.resize(width, String::new());
-        row.cells.iter_mut().filter(|cell| cell.contains('\'')).for_each(|cell| *cell = unguarded(cell.trim_start()));
+        for cell in row.cells.iter_mut().filter(|cell| cell.contains('\'')) {
+            *cell = unguarded(if self.layout.columns.is_export { cell } else { cell.trim_start() });
+        }
         Ok(row)
     }
 

@@ -408,6 +408,8 @@ fn odd_book(id: u32, below: &mut impl FnMut(usize) -> usize) -> ItemState {
     for detail in details {
         fields = crate::changed_fields(vec![detail], &fields.to_book()).unwrap_or_default().or(fields);
     }
+    // A cell with nothing but spaces is an empty one.
+    fields.description.take_if(|text| text.trim().is_empty());
     ItemState { id: ItemId(id), ..fields.to_book() }
 }
 

@@ -97,8 +97,9 @@ fn time_alone(cell: &str) -> String {
     if let Some(duration) = cell.strip_prefix("PT") {
         return duration.trim_end_matches('S').replace(['H', 'M'], ":");
     }
-    if let Some(part) = cell.replace(',', ".").parse::<f64>().ok().filter(|part| (0.0..1.0).contains(part)) {
-        let seconds = (part * DAY_SECONDS).round().min(DAY_SECONDS - 1.0);
+    let is_days = |days: &f64| (0.0..1.0).contains(days) || (10_000.0..100_000.0).contains(days) && days.fract() > 0.0;
+    if let Some(days) = cell.replace(',', ".").parse::<f64>().ok().filter(is_days) {
+        let seconds = (days.fract() * DAY_SECONDS).round().min(DAY_SECONDS - 1.0);
         return format!("{}:{}:{}", (seconds / 3600.0).floor(), (seconds / 60.0).floor() % 60.0, seconds % 60.0);
     }
     if cell.contains(':') { split(cell).1 } else { cell.replace('.', ":") }
