@@ -78,10 +78,10 @@ pub struct CardList {
     pub faults: Vec<(u64, CardFault)>,
 }
 
-/// The places of the [`COLUMNS`]. A last day is found under any name, because a card must not outlive it.
-pub fn places(table: &PlainTable, today: Date) -> [Option<usize>; 4] {
+/// The places of the [`COLUMNS`]. A last day has many more names than can be listed.
+pub fn places(table: &PlainTable) -> [Option<usize>; 4] {
     let [code, balance, last_day, currency] = table.places(COLUMNS);
-    [code, balance, last_day.or_else(|| table.last_day_column(today)), currency]
+    [code, balance, last_day.or_else(|| table.last_day_column()), currency]
 }
 
 pub fn read(rows: &[TableRow<4>], shop_currency: &str) -> CardList {
@@ -143,15 +143,15 @@ mod tests {
     fn read_file(file: &str) -> CardList {
         let today = domain::calendar::parse_day("2027-01-04").expect("a day");
         let table = PlainTable::with_columns(file.as_bytes(), COLUMNS, 100).expect("a table");
-        let places = places(&table, today);
+        let places = places(&table);
         read(&table.rows(places, &table.row_filter(Subject::Cards, &places, today)), "€")
     }
 
     #[test]
-    fn a_last_day_is_found_under_any_name() {
+    fn a_last_day_is_found_under_many_names() {
         for (name, cell, expected) in [
             ("Valid to", "2024-12-31", Some("2024-12-31")),
-            ("Voimassa", "31.12.2029", Some("2029-12-31")),
+            ("Einlösbar bis", "31.12.2029", Some("2029-12-31")),
             ("Created", "2024-12-31", None),
             ("Expires", "No expiry", None),
         ] {

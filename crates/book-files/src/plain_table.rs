@@ -17,7 +17,7 @@ use crate::table::header::{DELIMITERS, MAX_ROWS as HEAD_ROWS};
 use domain::calendar::Date;
 use domain::csv::unguarded;
 use domain::fold::folded;
-use domain::message::{FileError, Message, Position};
+use domain::message::{FileError, Message, Position, WorkbookError};
 use std::io::Read as _;
 use std::sync::Arc;
 
@@ -91,7 +91,8 @@ impl PlainTable {
                 let next = || rows.next().map_err(|broken| Message::at(&Position::Line(broken.line), broken.reason));
                 filled_rows(next, max_rows)?
             }
-            Content::Workbook(workbook) => {
+            Content::Workbook(mut workbook) => {
+                workbook.max_rows = (max_rows + HEAD_ROWS).try_into().ok();
                 let has_header = move |rows: &[Row]| rows.iter().any(|row| rate(&row.cells).is_some());
                 let rate_sheet =
                     move |rows: &[Row]| if has_header(rows) { Rating::Clear } else { Rating::Unclear(0, 0) };
@@ -164,7 +165,11 @@ fn filled_rows(
     max_rows: usize,
 ) -> Result<Vec<Row>, TableError> {
     let mut rows = Vec::new();
-    while let Some(row) = next().map_err(TableError::Unreadable)? {
+    let error = |reason| match reason {
+        Message::WorkbookTooLarge(WorkbookError::Rows(_)) => TableError::TooLong(max_rows),
+        reason => TableError::Unreadable(reason),
+    };
+    while let Some(row) = next().map_err(error)? {
         if rows.len() > max_rows + HEAD_ROWS {
             return Err(TableError::TooLong(max_rows));
         }

@@ -53,6 +53,8 @@ pub(super) enum Content {
 pub(super) struct Workbook {
     file: Input,
     kind: Kind,
+    /// Maximum filled rows of a sheet, if a longer one is to be refused before it is read.
+    pub(super) max_rows: Option<u32>,
 }
 
 /// The content of a file before it is decoded.
@@ -134,7 +136,7 @@ impl Source {
         match file.fill_buf().map_err(io_message)? {
             [] => Err(FileError::Empty.into()),
             [b'P', b'K', 3 | 5, ..] => archive(file),
-            [0xd0, 0xcf, 0x11, 0xe0, ..] => Ok(Unpacked::Workbook(Workbook { file, kind: Kind::Xls })),
+            [0xd0, 0xcf, 0x11, 0xe0, ..] => Ok(Unpacked::Workbook(Workbook { file, kind: Kind::Xls, max_rows: None })),
             [0x1f, 0x8b, ..] => {
                 Ok(Unpacked::Bytes(Box::new(BufReader::with_capacity(BUFFER, MultiGzDecoder::new(file)))))
             }
@@ -149,7 +151,7 @@ fn archive(file: Input) -> Result<Unpacked, Message> {
     let damaged = |error: zip::result::ZipError| Message::from(FileError::ArchiveUnreadable(error.to_string()));
     let mut archive = ZipArchive::new(file).map_err(damaged)?;
     if let Some(kind) = workbook_kind(&archive) {
-        return Ok(Unpacked::Workbook(Workbook { file: archive.into_inner(), kind }));
+        return Ok(Unpacked::Workbook(Workbook { file: archive.into_inner(), kind, max_rows: None }));
     }
     let names: Result<Vec<_>, _> = archive.file_names().map(|name| name.map(Cow::into_owned)).collect();
     let names = names.map_err(damaged)?;

@@ -58,7 +58,8 @@ pub struct TillLines {
 impl TillTable {
     pub fn read(file: &[u8]) -> Result<Self, TableError> {
         let table = PlainTable::read(file, MAX_ROWS, rate_as_header)?;
-        Ok(Self { system: System::recognise(&table.header), table })
+        let system = System::recognise(&table.header).filter(|system| system.has_its_rows(&table));
+        Ok(Self { table, system })
     }
 
     /// The name of each column, with its first value.
@@ -109,6 +110,10 @@ impl TillTable {
     /// Reads the rows. There are none unless the columns [fit](Self::fits).
     pub fn lines(&self, columns: &TillColumns, filter: &RowFilter, options: &RowOptions<'_>) -> TillLines {
         let Some(places) = self.places(columns) else { return TillLines::default() };
+        let places = Places {
+            has_decimal_points: self.table.column(places.amount).any(|cell| row::has_decimal_point(&cell)),
+            ..places
+        };
         let (mut lines, mut voided) = (keys::Lines::default(), keys::Lines::default());
         let mut faults = Vec::new();
         let rows: Vec<_> = self.table.rows.iter().enumerate().collect();
@@ -132,11 +137,8 @@ impl TillTable {
             receipt::price(valid_rows, discount, options.currency).for_each(|row| lines.add(row));
             receipt::price(void_rows, discount, options.currency).for_each(|row| voided.add(row));
         }
-        let lines = lines.finish();
-        let keys: std::collections::BTreeSet<&str> = lines.iter().map(|line| line.key.as_str()).collect();
-        let is_cancelled_sale = |line: &TillLine| !line.is_return && !keys.contains(line.key.as_str());
-        let voided = voided.finish().into_iter().filter(is_cancelled_sale).collect();
-        TillLines { lines, voided, faults }
+        let voided = voided.finish().into_iter().filter(|line| !line.is_return).collect();
+        TillLines { lines: lines.finish(), voided, faults }
     }
 }
 

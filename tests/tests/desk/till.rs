@@ -280,4 +280,15 @@ async fn a_line_keeps_its_total_and_is_found_by_its_title() {
 
     go_on(desk, &desk.opens(PAGE).await, &[]).await.has_text(&["The import is undone"]);
     assert_stock(&api, [(5, 0), (1, 0), (1, 0)]).await;
+
+    // Only the till that has sold the copies can void them.
+    let row = |time: &str, status| format!("4,{} {time},{EMMA},Emma,3,10.00,{status},\n", &soon(0)[..10]);
+    let time = &soon(0)[11..];
+    assert_eq!(send_sales(&api, "", &row(time, "")).await.integer("/sales"), 1);
+    let other_time = if time.ends_with('0') { "00:01" } else { "00:00" };
+    assert_eq!(send_sales(&api, "", &row(other_time, "Voided")).await.integer("/lines"), 0);
+    send_sales(&api, "", &row(time, "Voided")).await.has_status(200);
+    Question::about(&desk.opens(PAGE).await, "4").answer(desk, "Put it back on sale").await;
+    assert_stock(&api, [(5, 0), (1, 0), (1, 0)]).await;
+    service.desk.wait_for_text("/desk/reports", &["Sales €0.00"]).await;
 }

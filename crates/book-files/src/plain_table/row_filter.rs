@@ -204,6 +204,22 @@ fn first_rows(table: &PlainTable, receipt: Option<usize>) -> Vec<usize> {
     first_rows
 }
 
+/// Returns for each row the row whose cell counts for it. An empty status is that of the receipt. An empty cell of another kind is so
+/// only if the file never has one further down in a receipt, because a single line may be void too.
+fn sources(table: &PlainTable, place: usize, kind: ColumnKind, first_rows: &[usize]) -> Vec<(usize, usize)> {
+    let is_empty = |row: usize| table.rows[row].cells.get(place).is_none_or(|cell| cell.trim().is_empty());
+    let is_for_receipt =
+        kind == ColumnKind::Status || table.data_rows().all(|(row, _)| first_rows[row] == row || is_empty(row));
+    let mut source = 0;
+    let find = |(row, _)| {
+        if !is_for_receipt || first_rows[row] == row || !is_empty(row) {
+            source = row;
+        }
+        (row, source)
+    };
+    table.data_rows().map(find).collect()
+}
+
 /// What two spellings of one value have in common. Digits count only alone, because a status may end with its time.
 fn text_key(text: &str) -> String {
     let words = vocabulary::words(text);
@@ -211,15 +227,13 @@ fn text_key(text: &str) -> String {
 }
 
 impl PlainTable {
-    /// Finds the column with the last day of gift cards: by its name, or because no other day can lie in the future.
-    pub(crate) fn last_day_column(&self, today: Date) -> Option<usize> {
+    /// Finds a column whose name says that it has a last day.
+    pub(crate) fn last_day_column(&self) -> Option<usize> {
+        let has_digits = |place| {
+            self.column(place).any(|cell| cell.len() > 4 && cell.contains(|letter: char| letter.is_ascii_digit()))
+        };
         (0..self.header.len()).find(|place| {
-            let mut days = self.column(*place).filter_map(|cell| any_day(&cell));
-            match column_kind(&self.header[*place], Subject::Cards) {
-                ColumnKind::LastDay => days.next().is_some(),
-                ColumnKind::Other => days.any(|(earliest, _)| today < earliest),
-                ColumnKind::Flag(_) | ColumnKind::Status | ColumnKind::Type | ColumnKind::FirstDay => false,
-            }
+            column_kind(&self.header[*place], Subject::Cards) == ColumnKind::LastDay && has_digits(*place)
         })
     }
 }
@@ -236,30 +250,38 @@ fn any_day(cell: &str) -> Option<(Date, Date)> {
 impl Column {
     /// Returns `None` for a column that can't sort rows, such as one of amounts.
     fn read(table: &PlainTable, place: usize, first_rows: &[usize], options: &FilterOptions) -> Option<Self> {
-        let can_be_status = options.statuses.as_ref().is_none_or(|statuses| statuses.contains(&place));
-        let kind = if can_be_status { column_kind(&table.header[place], options.subject) } else { ColumnKind::Other };
-        let own_cell = |row: usize| cell(&table.rows[row], Some(place));
-        let is_for_receipt = table.data_rows().all(|(row, _)| first_rows[row] == row || own_cell(row).is_empty());
+        let kind = column_kind(&table.header[place], options.subject);
+        let is_listed = options.statuses.as_ref().is_none_or(|statuses| statuses.contains(&place));
+        let can_be_status =
+            is_listed || kind == ColumnKind::Flag(Hint::Void) || table.header[place].eq_ignore_ascii_case("status");
+        let kind = if can_be_status { kind } else { ColumnKind::Other };
         let is_about_days = matches!(kind, ColumnKind::FirstDay | ColumnKind::LastDay);
         let evidence = is_about_days.then(|| date_evidence(&table.column(place).collect::<Vec<_>>()));
 
         let mut column = Self { kind, values: Vec::new(), row_values: vec![None; table.rows.len()] };
-        let mut places = HashMap::new();
-        for (row, _) in table.data_rows() {
-            let text = own_cell(if is_for_receipt { first_rows[row] } else { row });
+        // Most cells repeat an earlier one, and need not be read again.
+        let (mut by_cell, mut by_key) = (HashMap::<&str, usize>::new(), HashMap::new());
+        for (row, source) in sources(table, place, kind, first_rows) {
+            let raw = table.rows[source].cells.get(place).map_or("", String::as_str);
+            if let Some(known) = by_cell.get(raw) {
+                column.row_values[row] = Some(*known);
+                continue;
+            }
+            let text = cell(&table.rows[source], Some(place));
             let (value, hint) = match &evidence {
                 Some(evidence) => read_day(&text, kind, evidence, options.today),
                 None => read_value(&text, kind, options)?,
             };
             let key = if let CellValue::Text(text) = &value { CellValue::Text(text_key(text)) } else { value.clone() };
-            let place = *places.entry(key).or_insert(column.values.len());
-            if place == column.values.len() {
+            let known = *by_key.entry(key).or_insert(column.values.len());
+            if known == column.values.len() {
                 column.values.push((value, hint.filter(|_| can_be_status)));
             }
             if matches!(kind, ColumnKind::Type | ColumnKind::Other) && column.values.len() > MAX_PLAIN_VALUES {
                 return None;
             }
-            column.row_values[row] = Some(place);
+            by_cell.insert(raw, known);
+            column.row_values[row] = Some(known);
         }
         Some(column)
     }
@@ -268,19 +290,23 @@ impl Column {
     fn into_question(self, name: String, lists_returns: bool, options: &FilterOptions) -> RowQuestion {
         let is_about_sales = options.subject == Subject::Sales;
         let has_telling_word = self.values.iter().any(|(_, hint)| hint.is_some_and(|hint| hint != Hint::Valid));
+        // Few days but the last one can lie in the future.
+        let has_later_day = self.values.iter().any(|(value, _)| *value == CellValue::LaterDay);
         let asks = match self.kind {
             // A word that all sales share can't mean that they are void.
-            ColumnKind::Status => !is_about_sales || self.values.len() > 1,
+            ColumnKind::Status | ColumnKind::Switch => !is_about_sales || self.values.len() > 1,
             ColumnKind::Type => is_about_sales && has_telling_word,
             ColumnKind::FirstDay | ColumnKind::LastDay => true,
-            ColumnKind::Flag(_) | ColumnKind::Other => false,
+            ColumnKind::Flag(hint) => hint == Hint::Void,
+            ColumnKind::Other => has_later_day,
         };
-        let mut rows = vec![(0, 0); self.values.len()];
+        let (mut rows, mut negative_rows) = (vec![0; self.values.len()], vec![0; self.values.len()]);
         for (row, place) in self.row_values.iter().enumerate().filter_map(|(row, place)| Some((row, (*place)?))) {
-            rows[place].0 += 1;
-            rows[place].1 += usize::from(options.are_negative.get(row) == Some(&true));
+            rows[place] += 1;
+            negative_rows[place] += usize::from(options.are_negative.get(row) == Some(&true));
         }
-        let column_value = |((value, hint), (rows, negative_rows)): ((CellValue, Option<Hint>), (usize, usize))| {
+        let column_value = |(place, (value, hint)): (usize, (CellValue, Option<Hint>))| {
+            let (rows, negative_rows) = (rows[place], negative_rows[place]);
             let proposal = match hint {
                 None => (!asks).then_some(Meaning::Counts),
                 Some(Hint::Valid | Hint::Sale) => Some(Meaning::Counts),
@@ -292,8 +318,8 @@ impl Column {
             };
             ColumnValue { key: answer_key(options.subject, &name, &value), value, rows, meaning: proposal, proposal }
         };
-        let values: Vec<ColumnValue> = self.values.into_iter().zip(rows).map(column_value).collect();
-        let is_likely = self.kind != ColumnKind::Other || has_telling_word;
+        let values: Vec<ColumnValue> = self.values.into_iter().enumerate().map(column_value).collect();
+        let is_likely = self.kind != ColumnKind::Other || has_telling_word || has_later_day;
         RowQuestion { column: name, is_likely, values, row_values: self.row_values }
     }
 }
@@ -310,20 +336,26 @@ fn read_value(text: &str, kind: ColumnKind, options: &FilterOptions) -> Option<(
             (Some(is_set), _) => (value, Some(if is_set { hint } else { Hint::Valid })),
             (None, Some(Hint::Valid)) => (value, Some(Hint::Valid)),
             _ if vocabulary::is_negation(text) => (value, Some(Hint::Valid)),
-            _ if has_digits && any_day(text).is_none() && !text.contains(' ') => return None,
+            _ if has_digits && !text.contains(|letter| ('1'..='9').contains(&letter)) => {
+                (CellValue::Empty, Some(Hint::Valid))
+            }
+            // An amount may be that of a part.
+            _ if has_digits && any_day(text).is_none() => (CellValue::Filled, None),
             _ => (CellValue::Filled, Some(hint)),
         },
-        ColumnKind::Status => (value, status_hint(text, options.subject)),
-        ColumnKind::Type if truth(text).is_some() => (value, None),
+        ColumnKind::Switch if let Some(is_on) = truth(text) => {
+            (value, Some(if is_on { Hint::Valid } else { Hint::Void }))
+        }
+        ColumnKind::Switch | ColumnKind::Status => (value, status_hint(text, options.subject)),
         // "Draft" is a type of beer too.
         ColumnKind::Type => match status_hint(text, options.subject) {
-            Some(Hint::Void) => (value, stray_hint(text)),
+            Some(Hint::Void) => (value, stray_hint(text, options.subject)),
             hint => (value, hint),
         },
         ColumnKind::FirstDay | ColumnKind::LastDay | ColumnKind::Other => match any_day(text) {
             Some((earliest, _)) if options.subject == Subject::Cards => (day_value(earliest < options.today), None),
             _ if has_digits => return None,
-            _ => (value, stray_hint(text)),
+            _ => (value, stray_hint(text, options.subject)),
         },
     })
 }

@@ -58,6 +58,11 @@ fn void_rows_are_known_by_their_column_or_their_word() {
         (Sales, "Status", &["Closed", "Refunded", "partially_refunded", "Layby"], "cv??"),
         (Sales, "Receipt type", &["Sale", "Refund", "Vaihto"], "cr?"),
         (Sales, "Product type", &["Book", "Draft"], "cc"),
+        (Cards, "Disabled at", &["46391.5", "0"], "?c"),
+        (Cards, "Voimassa", &["2024-12-31", "2029-12-31", ""], "??c"),
+        (Sales, "Stornobetrag", &["\"0,00 €\"", "0"], "cc"),
+        (Sales, "Location", &["Stornoway", "Inactive"], "cc"),
+        (Sales, "Status", &["0", "1"], "??"),
         (Sales, "Refunded amount", &["0.00", "5.00"], "cc"),
     ] {
         assert_eq!(verdicts(&filter(subject, name, cells), cells.len()), expected, "{name}: {cells:?}");

@@ -6,17 +6,10 @@ use super::Subject;
 use domain::fold::folded;
 
 /// The beginnings of words that can only mean that a row is void, in whatever column they stand.
-const VOID: &[&str] = &[
-    "void",
-    "cancel",
-    "storn",
-    "annul",
-    "anula",
-    "geannul",
-    "makuler",
-    "deleted",
-    "geloscht",
-    "supprim",
+const VOID: &[&str] =
+    &["void", "cancel", "storni", "annul", "anula", "geannul", "makuler", "deleted", "geloscht", "supprim"];
+/// The same, except in a sale, where they would be about its customer or its article.
+const INACTIVE: &[&str] = &[
     "blocked",
     "gesperrt",
     "bloque",
@@ -103,6 +96,9 @@ const VALID: &[&str] = &[
 const VALID_SALE: &[&str] = &[
     "closed",
     "abgeschlossen",
+    "cerrado",
+    "cloture",
+    "chiuso",
     "settled",
     "captured",
     "authorized",
@@ -160,6 +156,8 @@ pub(super) enum Hint {
 pub(super) enum ColumnKind {
     /// A filled cell says this, as under `Cancelled at`.
     Flag(Hint),
+    /// It says yes for a row that counts, as under `Active`.
+    Switch,
     Status,
     Type,
     FirstDay,
@@ -179,6 +177,11 @@ fn has_start(words: &[String], starts: &[&str]) -> bool {
     words.iter().any(|word| starts.iter().any(|start| word.starts_with(start)))
 }
 
+fn says_void(words: &[String], subject: Subject) -> bool {
+    // Stornoway is a town.
+    has_start(words, VOID) || has(words, &["storno"]) || subject != Subject::Sales && has_start(words, INACTIVE)
+}
+
 /// Reads a yes or a no.
 pub(crate) fn truth(cell: &str) -> Option<bool> {
     let cell = folded(cell);
@@ -196,22 +199,29 @@ pub(super) fn column_kind(name: &str, subject: Subject) -> ColumnKind {
     let contains = |parts: &[&str]| parts.iter().any(|part| whole.contains(part));
     let ends = |endings: &[&str]| endings.iter().any(|ending| whole.ends_with(ending));
     // A till also says whether goods have left, and an address has a state too.
-    let is_about_row =
-        !contains(&["fulfil", "tax", "sync"]) && (subject != Subject::Sales || !contains(&["ship", "deliver"]));
+    let is_about_row = !contains(&["fulfil", "tax", "sync"])
+        && (subject != Subject::Sales
+            || !contains(&["ship", "deliver", "customer", "kunde", "member", "product", "stock"]));
     let is_state =
         ends(&["state"]) && (subject == Subject::Cards || has(&words, &["label", "sale", "order", "transaction"]));
     let is_status = contains(&["statu"]) || is_state || has(&words, &["zustand", "estado", "stato", "etat"]);
-    let is_switch = has(&words, &["active", "isactive", "aktiv", "actif", "enabled", "valid"]);
+    let is_active = subject != Subject::Sales && has(&words, &["active", "isactive", "aktiv", "actif", "enabled"]);
     let by_status = || match () {
-        () if is_status && is_about_row || is_switch => ColumnKind::Status,
-        () if ends(&["type", "typ", "tipo", "kind", "belegart", "bonart"]) => ColumnKind::Type,
+        () if is_status && is_about_row => ColumnKind::Status,
+        () if is_active || has(&words, &["valid"]) => ColumnKind::Switch,
+        () if ends(&["type", "typ", "kind", "belegart", "bonart"]) || has(&words, &["type", "tipo"]) => {
+            ColumnKind::Type
+        }
         () => ColumnKind::Other,
     };
     let has_period = matches!(subject, Subject::Cards | Subject::TaxRates);
     match () {
         // "Refundable" says nothing about what has happened.
         () if whole.ends_with("able") => ColumnKind::Other,
-        () if contains(VOID) || contains(&["sperr", "block"]) => ColumnKind::Flag(Hint::Void),
+        () if contains(VOID) || contains(&["storno"]) => ColumnKind::Flag(Hint::Void),
+        () if subject != Subject::Sales && (contains(INACTIVE) || contains(&["sperr", "block"])) => {
+            ColumnKind::Flag(Hint::Void)
+        }
         () if contains(&["refund", "erstatt", "rembours"]) => ColumnKind::Flag(Hint::Refunded),
         // A sale or a parcel is no less real for having an end.
         () if !has_period => by_status(),
@@ -225,9 +235,6 @@ pub(super) fn column_kind(name: &str, subject: Subject) -> ColumnKind {
 
 /// Reads a word in a column of statuses or types.
 pub(super) fn status_hint(cell: &str, subject: Subject) -> Option<Hint> {
-    if let Some(is_true) = truth(cell) {
-        return Some(if is_true { Hint::Valid } else { Hint::Void });
-    }
     let words = words(cell);
     let is_valid = match subject {
         Subject::Sales => has(&words, VALID_SALE),
@@ -236,7 +243,7 @@ pub(super) fn status_hint(cell: &str, subject: Subject) -> Option<Hint> {
         Subject::TaxRates => false,
     };
     let hint = match () {
-        () if has_start(&words, VOID) || has_start(&words, FAILED) => Hint::Void,
+        () if says_void(&words, subject) || has_start(&words, FAILED) => Hint::Void,
         () if subject == Subject::Cards && has(&words, SPENT) && !has(&words, PARTLY) => Hint::Void,
         () if has(&words, REFUNDED) => Hint::Refunded,
         () if has(&words, RETURN) => Hint::Return,
@@ -253,12 +260,12 @@ pub(super) fn status_hint(cell: &str, subject: Subject) -> Option<Hint> {
 }
 
 /// Reads a word in a column whose name says nothing. It has to stand alone, because "The Void" is a title.
-pub(super) fn stray_hint(cell: &str) -> Option<Hint> {
+pub(super) fn stray_hint(cell: &str, subject: Subject) -> Option<Hint> {
     let mut words = words(cell);
     words.retain(|word| word != "label");
     match () {
         () if words.len() != 1 => None,
-        () if has_start(&words, VOID) => Some(Hint::Void),
+        () if says_void(&words, subject) => Some(Hint::Void),
         () if has(&words, REFUNDED) => Some(Hint::Refunded),
         () => has(&words, RETURN).then_some(Hint::Return),
     }

@@ -42,8 +42,8 @@ impl Workbook {
     }
 
     fn read(self, sheets: &mut Sheets<'_>) -> Result<(), Stop> {
-        let Self { mut file, kind } = self;
-        let mut budget = Budget::new(file.seek(SeekFrom::End(0)).map_err(unreadable)?);
+        let Self { mut file, kind, max_rows } = self;
+        let mut budget = Budget::new(file.seek(SeekFrom::End(0)).map_err(unreadable)?, max_rows);
         match kind {
             Kind::Xlsx | Kind::Xlsb => parts::measure(&mut file, &mut budget)?,
             Kind::Xls => xls::measure(&mut file, &mut budget)?,

@@ -57,13 +57,14 @@ const FOREIGN_QUANTITY: &[&str] =
     &["quantite", "qte", "cantidad", "quantita", "quantidade", "aantal", "antal", "stuck"];
 /// How words begin in the names of columns with the times of a book or its record, and not of a sale.
 const RECORD: &[&str] = &[
-    "updat", "modif", "chang", "edit", "last", "creat", "added", "enter", "list", "import", "export", "sync", "count",
+    "upd", "modif", "chang", "edit", "last", "creat", "add", "enter", "list", "import", "export", "sync", "count",
     "scan", "receiv", "publi", "releas", "avail", "expect", "embargo", "start", "end", "from", "until", "durat",
     "length", "running", "ander", "geander", "letzt", "aktualis", "erstell", "angelegt", "erfass", "stand", "erschein",
     "dauer", "laufzeit", "ajout", "maj",
 ];
 const PRICE: &[&str] = &["unitprice", "priceeach", "price", "einzelpreis", "preis"];
 const TOTAL: &[&str] = &["linetotal", "netsales", "nettotal", "gesamtpreis", "positionssumme"];
+const CURRENCY: &[&str] = &["currency", "wahrung", "devise", "moneda", "valuta"];
 const DISCOUNT: &[&str] = &["discount", "discounts", "linediscount", "rabatt"];
 
 /// The name of each column in a file; empty if the file lacks it.
@@ -163,6 +164,9 @@ pub(super) struct Places {
     pub(super) is_total: bool,
     pub(super) tax: Option<usize>,
     pub(super) discount: Option<usize>,
+    pub(super) currency: Option<usize>,
+    /// Whether an amount shows that a point begins the decimals, so that `4.699` is no thousands.
+    pub(super) has_decimal_points: bool,
     /// Only known tills have these. See `systems`.
     pub(super) receipt_discount: Option<usize>,
     pub(super) receipt_subtotal: Option<usize>,
@@ -190,6 +194,8 @@ impl Places {
             is_total,
             tax: place(&columns.tax).or(place("Tax").filter(|_| columns.total.eq_ignore_ascii_case(NET_SALES))),
             discount: place(&columns.discount),
+            currency: position(header, CURRENCY),
+            has_decimal_points: false,
             receipt_discount: None,
             receipt_subtotal: None,
             row_type: None,
@@ -199,8 +205,18 @@ impl Places {
 
     pub(super) fn all(&self) -> Vec<usize> {
         let Self { receipt, date, time, barcode, sku, name, quantity, amount, tax, discount, .. } = *self;
-        let optional =
-            [time, barcode, sku, name, tax, discount, self.receipt_discount, self.receipt_subtotal, self.row_type];
+        let optional = [
+            time,
+            barcode,
+            sku,
+            name,
+            tax,
+            discount,
+            self.currency,
+            self.receipt_discount,
+            self.receipt_subtotal,
+            self.row_type,
+        ];
         optional.into_iter().flatten().chain([receipt, date, quantity, amount]).collect()
     }
 }

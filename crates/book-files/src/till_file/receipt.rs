@@ -7,11 +7,14 @@ use domain::money::smallest_coin;
 /// Returns the articles of one receipt with their prices.
 pub(super) fn price(rows: Vec<TillRow>, discount: ReceiptDiscount, currency: &str) -> impl Iterator<Item = TillRow> {
     let unit = smallest_coin(currency);
-    let (discounts, mut articles): (Vec<TillRow>, Vec<TillRow>) = rows.into_iter().partition(TillRow::is_discount);
+    // A discount goes against its articles: it is negative on a sale, and positive on a return. Otherwise it is a book's title.
+    let has_articles =
+        [false, true].map(|is_return| rows.iter().any(|row| !row.names_discount() && row.line.is_return == is_return));
+    let is_discount = |row: &TillRow| row.names_discount() && has_articles[usize::from(!row.line.is_return)];
+    let (discounts, mut articles): (Vec<TillRow>, Vec<TillRow>) = rows.into_iter().partition(is_discount);
     for is_return in [false, true] {
         let is_reduced = |row: &&mut TillRow| row.line.is_return == is_return && !row.is_tip();
         let mut reduced: Vec<&mut TillRow> = articles.iter_mut().filter(is_reduced).collect();
-        // A discount goes against its articles: it is negative on a sale, and positive on a return.
         let as_rows: u64 = discounts.iter().filter(|row| row.line.is_return != is_return).map(|row| row.cents).sum();
         let as_column = if is_return { 0 } else { unspread_cents(discount, &reduced) };
         spread(as_rows + as_column, &mut reduced, unit);

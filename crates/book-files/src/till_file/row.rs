@@ -64,8 +64,8 @@ pub(super) struct ReceiptDiscount {
 }
 
 impl TillRow {
-    /// Whether it is no article, but a discount on the others.
-    pub(super) fn is_discount(&self) -> bool {
+    /// Whether its name is that of a discount on other articles.
+    pub(super) fn names_discount(&self) -> bool {
         is_discount(&self.line.barcode, &self.line.sku, &self.line.name)
     }
 
@@ -88,7 +88,16 @@ pub(super) fn takes_goods_back(row: &Row, places: &Places) -> bool {
 
 /// Lightspeed has a row for each receipt and each payment too.
 fn is_article(row: &Row, places: &Places) -> bool {
-    places.row_type.is_none() || words(&cell(row, places.row_type)).contains(&"line".into())
+    places.row_type.is_none() || is_article_type(&cell(row, places.row_type))
+}
+
+pub(super) fn is_article_type(row_type: &str) -> bool {
+    words(row_type).contains(&"line".into())
+}
+
+/// Whether an amount has a point that can't separate thousands.
+pub(super) fn has_decimal_point(amount: &str) -> bool {
+    amount.rsplit_once('.').is_some_and(|(_, rest)| rest.len() != 3 && rest.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
 pub(super) fn receipt_discount(first_row: &Row, places: &Places, currency: &str) -> ReceiptDiscount {
@@ -148,10 +157,20 @@ fn read_sale(
     }
     (line.at_ms, line.until_ms) = (at_ms, until_ms);
 
-    let (is_refunded, mut cents) = amount(&cell(Some(places.amount)), options.currency)?;
-    let optional_cents = |place| match cell(place).as_str() {
-        "" => Ok(0),
-        text => amount(text, options.currency).map(|(_, cents)| cents),
+    let named_currency = cell(places.currency);
+    if !named_currency.is_empty() && !currency::may_be(&named_currency, options.currency) {
+        return Err(RowFault::Currency(format!("{} {named_currency}", cell(Some(places.amount)))));
+    }
+    let read_amount = |text: String| match amount(&text, options.currency) {
+        Err(fault) if places.has_decimal_points && text.contains('.') => {
+            amount(&format!("{text}0"), options.currency).or(Err(fault))
+        }
+        result => result,
+    };
+    let (is_refunded, mut cents) = read_amount(cell(Some(places.amount)))?;
+    let optional_cents = |place| match cell(place) {
+        text if text.is_empty() => Ok(0),
+        text => read_amount(text).map(|(_, cents)| cents),
     };
     if !options.is_tax_added {
         cents += optional_cents(places.tax)?;

@@ -11,7 +11,8 @@
 //! - The sales report of `SumUp`, and Zettle's detailed one. All their amounts are for the line.
 
 use super::columns::{Places, SQUARE_BARCODE, TillColumns};
-use crate::plain_table::position;
+use super::row::is_article_type;
+use crate::plain_table::{PlainTable, position};
 
 type Names = &'static [&'static str];
 
@@ -181,6 +182,12 @@ impl System {
                 .all(|names| position(header, names).is_some())
         };
         ALL.into_iter().find(fits)
+    }
+
+    /// Other tills have a column for the type of a row too, but other words in it.
+    pub(super) fn has_its_rows(&self, table: &PlainTable) -> bool {
+        position(&table.header, self.row_type)
+            .is_none_or(|place| table.column(place).any(|cell| is_article_type(&cell)))
     }
 
     /// Chooses the amount that is like the shop's prices: with tax, unless that is added.

@@ -91,6 +91,14 @@ fn other_known_tills_give_what_was_paid() {
 }
 
 #[test]
+fn only_rows_of_discounts_and_other_currencies_are_no_sales() {
+    let file = "Receipt Number,Date,Line Type,SKU,Item,Qty,Price,Currency\n1,2027-01-04,Item,,Remise de peine,1,4.699,EUR\n\
+        2,2027-01-04,Item,A,Emma,1,10.00,\n2,2027-01-04,Item,,Discount,1,-2.5,\n";
+    assert_eq!(summary(file, false), ["1 Remise de peine 1 470", "2 A 1 750"]);
+    assert_eq!(read_with(&file.replace("EUR", "USD"), false).faults, [(2, RowFault::Currency("4.699 USD".into()))]);
+}
+
+#[test]
 fn a_refunded_sale_counts_if_its_return_has_a_row() {
     let file = |rows: &str| format!("Receipt,Date,SKU,Qty,Price,Status\n1,2027-01-04,A,1,9,Refunded\n{rows}");
     assert_eq!(summary(&file(""), false), [""; 0]);

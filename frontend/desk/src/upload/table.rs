@@ -50,8 +50,8 @@ pub fn explain(texts: Texts, error: &TableError, no_header: &str) -> String {
     }
 }
 
-/// Returns the place of each column in a table, on this day.
-type FindPlaces<const N: usize> = fn(&PlainTable, Date) -> [Option<usize>; N];
+/// Returns the place of each column in a table.
+type FindPlaces<const N: usize> = fn(&PlainTable) -> [Option<usize>; N];
 
 /// A kind of table whose columns are known by their names.
 #[derive(Clone, Copy)]
@@ -117,7 +117,7 @@ impl<const N: usize> TableUpload<N> {
         if table.is_empty() {
             return Err(self.no_rows.into());
         }
-        let places = self.places.map_or_else(|| table.places(self.columns), |places| places(&table, today));
+        let places = self.places.map_or_else(|| table.places(self.columns), |places| places(&table));
         let filter = table.row_filter(self.subject, &places, today);
         let packed = if filter.questions.is_empty() { String::new() } else { pack(file) };
         Ok((ReadTable { table, filter, packed }, places))

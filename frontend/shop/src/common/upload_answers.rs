@@ -23,13 +23,13 @@ impl UploadAnswers {
         Ok(())
     }
 
-    /// Stores the answers of a filter that differ from its proposals.
+    /// Stores the answers of a filter that differ from its proposals, or from earlier answers.
     pub async fn remember(&self, filter: &RowFilter) -> Result<(), Problem> {
         let store = |edit: &mut Edit| {
             for (_, value) in filter.values() {
-                match value.meaning.filter(|_| value.meaning != value.proposal) {
-                    Some(meaning) => edit.put(&ANSWER, &value.key, &meaning),
-                    None => drop(edit.remove(&ANSWER, &value.key)),
+                let earlier = edit.get(&ANSWER, &value.key).or(value.proposal);
+                if let Some(meaning) = value.meaning.filter(|meaning| Some(*meaning) != earlier) {
+                    edit.put(&ANSWER, &value.key, &meaning);
                 }
             }
         };

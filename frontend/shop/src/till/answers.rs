@@ -208,7 +208,7 @@ impl Till {
                 return self.begin_step(case, step).await;
             }
             (Answer::Reshelve, Some(Doubt::Return(item, _))) => {
-                let step = StockChange::Reshelve { item, sale: self.sale_of_return(&case.line, item).await? };
+                let step = self.plan_return(&case.line, item).await?;
                 return self.begin_step(case, step).await;
             }
             (Answer::Book(item), _) => answers.item = Some(item),
@@ -247,16 +247,24 @@ impl Till {
         })
     }
 
-    /// Returns the counter sale that a return most likely belongs to, with its copies that have come back before.
-    async fn sale_of_return(&self, line: &TillLine, item: ItemId) -> Result<Option<(OrderNumber, u32)>, Problem> {
+    /// Finds the counter sale that a return most likely belongs to, with its copies that have come back before.
+    async fn plan_return(&self, line: &TillLine, item: ItemId) -> Result<StockChange, Problem> {
         let handover = Some(HandoverFilter::Counter);
         let filter = OrderFilter { book: Some(item), handover, ..Tab::State(Fulfilment::Shipped).into() };
         let sales = self.counter.orders.reader.list(&filter, Page::first(MAX_SALES)).await?.orders;
-        let fits = |order: &&Order| {
-            let has_price = order.lines.iter().any(|sold| sold.item == item && sold.cost == line.price);
-            has_price && order.created_ms <= line.until_ms && returnable(order, item) >= line.copies
+        let find = |cents: u32, copies: u32| {
+            let fits = |order: &&Order| {
+                let has_price = order.lines.iter().any(|sold| sold.item == item && sold.cost.cents() == cents);
+                has_price && order.created_ms <= line.until_ms && returnable(order, item) >= copies
+            };
+            sales.iter().map(|listed| &listed.order).find(fits).map(|order| (order.number, order.returned_units(item)))
         };
-        Ok(sales.iter().map(|listed| &listed.order).find(fits).map(|order| (order.number, order.returned_units(item))))
+        let cents = line.price.cents();
+        let both = || find(cents, line.copies - 1).zip(find(cents + line.rest_cents, 1));
+        Ok(match (line.rest_cents > 0).then(both).flatten() {
+            Some((sale, rest_sale)) => StockChange::Reshelve { item, sale: Some(sale), rest_sale: Some(rest_sale) },
+            None => StockChange::Reshelve { item, sale: find(cents, line.copies), rest_sale: None },
+        })
     }
 
     /// Stores a step and takes it. If the same answer was sent twice, the step that was stored first counts.
@@ -274,7 +282,7 @@ impl Till {
             StockChange::Remove { item, copies, for_sale, on_shelf } => {
                 self.remove_copies(&mut case, item, copies, for_sale, on_shelf).await
             }
-            StockChange::Reshelve { item, sale } => self.reshelve(&case, item, sale).await,
+            StockChange::Reshelve { item, sale, rest_sale } => self.reshelve(&case, item, sale, rest_sale).await,
         };
         match &result {
             Ok(_) => case.close(Some(Mark::Final)),
@@ -323,16 +331,17 @@ impl Till {
         case: &Case<'_>,
         item: ItemId,
         sale: Option<(OrderNumber, u32)>,
+        rest_sale: Option<(OrderNumber, u32)>,
     ) -> Result<AnswerOutcome, Problem> {
         let Case { line, ticket, by, .. } = case;
-        if let Some((number, before)) = sale {
-            let order = self.counter.orders.reader.by_number(number).await?;
-            self.counter
-                .orders
-                .record_return(&order, Return::for_shelf(item, before, quantity(line.copies)?), by)
-                .await?;
-        } else {
+        let Some(sale) = sale else {
             self.counter.inventory.restock(item, line.copies.into(), &ticket.idempotency_key(), by).await?;
+            return Ok(AnswerOutcome::Corrected);
+        };
+        let rest = rest_sale.map(|sale| (sale, 1));
+        for ((number, before), copies) in [(sale, line.copies - u32::from(rest.is_some()))].into_iter().chain(rest) {
+            let order = self.counter.orders.reader.by_number(number).await?;
+            self.counter.orders.record_return(&order, Return::for_shelf(item, before, quantity(copies)?), by).await?;
         }
         Ok(AnswerOutcome::Corrected)
     }

@@ -119,7 +119,13 @@ impl Till {
             let orders = orders.remove(&item).unwrap_or_default();
             (item, Offer { book: book.state().clone(), for_sale, counted_ms: counts.get(&item).copied(), orders })
         };
-        let offers = books.into_iter().map(offer).collect();
+        let mut offers: BTreeMap<ItemId, Offer> = books.into_iter().map(offer).collect();
+        // An interrupted import may have sold only the last copy of a line. Selling the line takes that copy no second time.
+        let uneven = lines.iter().filter(|line| line.rest_cents > 0);
+        let rest_ids: Vec<OrderId> = uneven.map(|line| self.rest_id(&history.marks.ticket(&line.key))).collect();
+        for sold in counter.orders.orders.by_ids(&rest_ids).await?.values().flat_map(|order| &order.lines) {
+            offers.entry(sold.item).and_modify(|offer| offer.for_sale += 1);
+        }
         Ok(Books { facts: Facts { offers, matched: history.marks.matched() }, by_code, by_title })
     }
 

@@ -1,15 +1,11 @@
 //! Reads a till's file, with what staff have said about this file or an earlier one like it.
 
-use super::PART_LINES;
 use super::Till;
-use super::records::day_of;
 use book_files::plain_table::{RowAnswers, RowFilter};
-use book_files::till_file::reversal;
 use book_files::till_file::{DateEvidence, DateOrder, RowFault, RowOptions, TillColumns, TillLines, TillTable};
 use domain::Problem;
 use domain::till::TillLine;
 use serve::clock;
-use std::collections::BTreeMap;
 
 /// What staff say about a file. Whatever they leave out is remembered from earlier files.
 #[derive(Clone, Debug, Default)]
@@ -74,7 +70,7 @@ impl Till {
         let mut rows = table.row_filter(&columns, settings.today());
         self.answers.apply(&mut rows, &choices.rows).await?;
         let TillLines { mut lines, voided, faults } = table.lines(&columns, &rows, &options);
-        lines.extend(self.reversals(&voided).await?);
+        lines.extend(self.reversals(&lines, &voided, &state.questions).await?);
         lines.sort_by_key(|line| line.at_ms);
         let begin_ms = choices.begin_ms.or(layout.map(|layout| layout.begin_ms));
         Ok(Ok(TillFile {
@@ -88,16 +84,5 @@ impl Till {
             lines,
             faults,
         }))
-    }
-
-    /// Returns a return for each cancelled sale that an earlier file has brought as a valid one.
-    async fn reversals(&self, voided: &[TillLine]) -> Result<Vec<TillLine>, Problem> {
-        let marks = self.records.marks(voided.iter().filter_map(|line| day_of(&line.key)).collect()).await?;
-        let mut sales = BTreeMap::new();
-        for lines in voided.chunks(PART_LINES) {
-            sales.extend(self.sales(&lines.iter().map(|line| marks.ticket(&line.key)).collect::<Vec<_>>()).await?);
-        }
-        let is_sold = |line: &&TillLine| sales.contains_key(&self.order_id(&marks.ticket(&line.key)));
-        Ok(voided.iter().filter(is_sold).map(reversal).collect())
     }
 }

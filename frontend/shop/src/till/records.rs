@@ -193,7 +193,13 @@ pub(super) enum StockChange {
     /// Sell up to `for_sale` copies, and take the others off a shelf that had `on_shelf`.
     Remove { item: ItemId, copies: u32, for_sale: u64, on_shelf: u64 },
     /// Put the copies back, as a return of this sale after so many earlier ones, if there is such a sale.
-    Reshelve { item: ItemId, sale: Option<(OrderNumber, u32)> },
+    Reshelve {
+        item: ItemId,
+        sale: Option<(OrderNumber, u32)>,
+        /// The second order of an uneven total, which gets one of the copies.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        rest_sale: Option<(OrderNumber, u32)>,
+    },
 }
 
 /// How the files of one till are read.

@@ -7,7 +7,7 @@
 use super::Till;
 use super::facts::History;
 use super::records::Question;
-use book_files::till_file::line_key;
+use book_files::till_file::{line_key, reversal};
 use domain::calendar::Zone;
 use domain::order::Order;
 use domain::till::TillLine;
@@ -30,7 +30,8 @@ pub(super) struct Stamp {
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Record {
     Free,
-    /// It is empty if nothing but the key was stored. Any line then fits it.
+    /// Nothing but the key was stored, so any line fits it.
+    Unspecified,
     Used(Vec<Stamp>),
 }
 
@@ -44,13 +45,16 @@ impl Stamp {
         Some(Self { minute: order.created_ms / MINUTE_MS, price: line.cost, copies: line.quantity.units() })
     }
 
-    fn fits(self, line: &TillLine, zone: &Zone) -> bool {
+    fn has_time_of(self, line: &TillLine, zone: &Zone) -> bool {
         let lacks_time = line.lacks_time() || self.minute * MINUTE_MS == zone.start_ms(zone.day(line.at_ms));
-        let has_time = lacks_time || self.minute == line.at_ms / MINUTE_MS;
+        lacks_time || self.minute == line.at_ms / MINUTE_MS
+    }
+
+    fn fits(self, line: &TillLine, zone: &Zone) -> bool {
         // A line whose total can't be divided evenly has a second order. Release 0.6 rounded its price instead.
         let has_copies = self.copies == line.copies || line.rest_cents > 0 && self.copies + 1 == line.copies;
         let prices = line.price.cents()..=line.price.cents() + line.rest_cents;
-        has_time && has_copies && prices.contains(&self.price.cents())
+        self.has_time_of(line, zone) && has_copies && prices.contains(&self.price.cents())
     }
 }
 
@@ -64,8 +68,8 @@ impl Till {
         let zone = self.counter.orders.settings.current().zone().clone();
         let history = self.history(&lines.iter().map(|line| &**line).collect::<Vec<_>>()).await?;
         let differs = |line: &TillLine| match self.record(&history, questions, line) {
-            Record::Used(stamps) => !stamps.is_empty() && !stamps.iter().any(|stamp| stamp.fits(line, &zone)),
-            Record::Free => false,
+            Record::Used(stamps) => !stamps.iter().any(|stamp| stamp.fits(line, &zone)),
+            Record::Free | Record::Unspecified => false,
         };
         let mut articles: BTreeMap<String, Vec<&mut TillLine>> =
             lines.iter().filter(|line| differs(line)).map(|line| (line_key(line, 0), Vec::new())).collect();
@@ -78,11 +82,7 @@ impl Till {
                 own.push(line);
             }
         }
-        let candidates = |own: &[&mut TillLine]| -> Vec<TillLine> {
-            (0..own.len() + SPARE_KEYS)
-                .map(|place| TillLine { key: line_key(own[0], place), ..own[0].clone() })
-                .collect()
-        };
+        let candidates = |own: &[&mut TillLine]| with_all_keys(own[0], own.len() + SPARE_KEYS);
         all.extend(articles.values().flat_map(|own| candidates(own)));
         let history = self.history(&all.iter().collect::<Vec<_>>()).await?;
         for own in articles.into_values() {
@@ -103,22 +103,80 @@ impl Till {
         let ticket = history.marks.ticket(&line.key);
         let stamps = history.marks.stamps(&ticket);
         let of_sale = history.till_sales.get(&self.order_id(&ticket)).filter(|_| stamps.is_empty());
-        Record::Used(stamps.into_iter().chain(of_sale.and_then(Stamp::from_order)).collect())
+        let stamps: Vec<Stamp> = stamps.into_iter().chain(of_sale.and_then(Stamp::from_order)).collect();
+        if stamps.is_empty() { Record::Unspecified } else { Record::Used(stamps) }
+    }
+
+    /// Returns a return for each `voided` line that an earlier file has brought as a valid one. Of equal lines on one receipt, as many
+    /// stay sold as the file still has among its `valid` ones.
+    pub(super) async fn reversals(
+        &self,
+        valid: &[TillLine],
+        voided: &[TillLine],
+        questions: &BTreeMap<String, Question>,
+    ) -> Result<Vec<TillLine>, Problem> {
+        if voided.is_empty() {
+            return Ok(Vec::new());
+        }
+        let zone = self.counter.orders.settings.current().zone().clone();
+        let mut articles: BTreeMap<String, (Vec<&TillLine>, Vec<&TillLine>)> = BTreeMap::new();
+        for line in voided {
+            articles.entry(line_key(line, 0)).or_default().1.push(line);
+        }
+        for line in valid {
+            articles.entry(line_key(line, 0)).and_modify(|(valid, _)| valid.push(line));
+        }
+        let keys = |(valid, voided): &(Vec<&TillLine>, Vec<&TillLine>)| {
+            with_all_keys(voided[0], valid.len() + voided.len() + 1)
+        };
+        let history =
+            self.history(&articles.values().flat_map(keys).collect::<Vec<_>>().iter().collect::<Vec<_>>()).await?;
+        let is_sold =
+            |line: &TillLine| history.till_sales.contains_key(&self.order_id(&history.marks.ticket(&line.key)));
+        let mut reversals = Vec::new();
+        for article in articles.values() {
+            let mut imported = keys(article);
+            imported.retain(|line| is_sold(line) || questions.contains_key(&line.key));
+            let mut take_key = |line: &TillLine| {
+                let has_time = |other: &TillLine| match self.record(&history, questions, other) {
+                    Record::Used(stamps) => stamps.iter().any(|stamp| stamp.has_time_of(line, &zone)),
+                    Record::Free | Record::Unspecified => false,
+                };
+                imported.iter().position(has_time).map(|place| imported.remove(place).key)
+            };
+            let (valid, voided) = article;
+            for line in valid {
+                take_key(line);
+            }
+            reversals.extend(
+                voided
+                    .iter()
+                    .filter_map(|line| Some(reversal(&TillLine { key: take_key(line)?, ..TillLine::clone(line) }))),
+            );
+        }
+        Ok(reversals)
     }
 }
 
+/// Returns a line with each of the first keys of its article.
+fn with_all_keys(line: &TillLine, keys: usize) -> Vec<TillLine> {
+    (0..keys).map(|place| TillLine { key: line_key(line, place), ..line.clone() }).collect()
+}
+
 /// `records` are those of the lines' article, each with its key.
-fn assign_keys(mut lines: Vec<&mut TillLine>, mut records: Vec<(Record, String)>, zone: &Zone) {
-    let mut take_key = |line: &mut TillLine, is_own: &dyn Fn(&TillLine, &Record) -> bool| {
-        let place = records.iter().position(|(record, _)| is_own(line, record));
-        place.map(|place| line.key = records.remove(place).1).is_some()
-    };
-    let fits = |line: &TillLine, record: &Record| matches!(record, Record::Used(stamps) if stamps.iter().any(|stamp| stamp.fits(line, zone)));
-    lines.retain_mut(|line| !take_key(line, &fits));
-    lines.retain_mut(|line| !take_key(line, &|_, record| *record == Record::Used(Vec::new())));
-    lines.retain_mut(|line| take_key(line, &|_, record| *record == Record::Free));
-    let is_record_left = records.iter().any(|(record, _)| *record != Record::Free);
+fn assign_keys(lines: Vec<&mut TillLine>, mut records: Vec<(Record, String)>, zone: &Zone) {
+    let mut strangers = Vec::new();
     for line in lines {
+        let fits = |(record, _): &(Record, String)| matches!(record, Record::Used(stamps) if stamps.iter().any(|stamp| stamp.fits(line, zone)));
+        match records.iter().position(fits) {
+            Some(place) => line.key = records.remove(place).1,
+            None => strangers.push(line),
+        }
+    }
+    let is_record_left = records.iter().any(|(record, _)| matches!(record, Record::Used(_)));
+    let keys = |kind: Record| records.iter().filter(move |(record, _)| *record == kind).map(|(_, key)| key);
+    for (line, key) in strangers.into_iter().zip(keys(Record::Unspecified).chain(keys(Record::Free))) {
+        line.key.clone_from(key);
         line.shares_receipt = is_record_left;
     }
 }

@@ -18,12 +18,17 @@ const MAX_MEMORY: u64 = 512 << 20;
 pub(super) struct Budget {
     limit: u64,
     used: u64,
+    max_rows: Option<u32>,
 }
 
 impl Budget {
     /// Returns the budget of a file with this many bytes.
-    pub(super) fn new(file: u64) -> Self {
-        Self { limit: file.saturating_mul(MEMORY_PER_BYTE).saturating_add(BASE_MEMORY).min(MAX_MEMORY), used: 0 }
+    pub(super) fn new(file: u64, max_rows: Option<u32>) -> Self {
+        Self {
+            limit: file.saturating_mul(MEMORY_PER_BYTE).saturating_add(BASE_MEMORY).min(MAX_MEMORY),
+            used: 0,
+            max_rows,
+        }
     }
 
     pub(super) fn charge(&mut self, bytes: u64) -> Result<(), Stop> {
@@ -32,6 +37,11 @@ impl Budget {
             return Err(too_large(WorkbookError::Memory(self.limit >> 20)));
         }
         Ok(())
+    }
+
+    /// Checks the number of filled rows of a sheet.
+    pub(super) fn check_rows(&self, rows: u32) -> Result<(), Stop> {
+        self.max_rows.filter(|most| rows > *most).map_or(Ok(()), |most| Err(too_large(WorkbookError::Rows(most))))
     }
 
     pub(super) fn left(&self) -> usize {

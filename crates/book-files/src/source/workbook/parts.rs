@@ -120,6 +120,8 @@ impl Unit {
 fn measure_xml(reader: &mut Xml<impl Read>, definitions: &mut Definitions, budget: &mut Budget) -> Result<(), Stop> {
     let mut buffer = Vec::new();
     let mut depth = 0;
+    // Many sheets have a format for far more rows than they fill.
+    let (mut filled_rows, mut is_row_empty) = (0, false);
     // The units that are open, each with its depth.
     let mut open: Vec<(Unit, usize)> = Vec::new();
     loop {
@@ -132,6 +134,12 @@ fn measure_xml(reader: &mut Xml<impl Read>, definitions: &mut Definitions, budge
             Event::Start(_) if depth >= MAX_DEPTH => return Err(damaged(WorkbookError::TooDeep.into())),
             Event::Start(tag) => {
                 depth += 1;
+                match tag.local_name().as_ref() {
+                    "row" => is_row_empty = true,
+                    "v" | "is" if is_row_empty => (filled_rows, is_row_empty) = (filled_rows + 1, false),
+                    _ => (),
+                }
+                budget.check_rows(filled_rows)?;
                 let unit = Unit::from_name(tag.local_name().as_ref());
                 let length = tag.len() as u64;
                 match unit {
