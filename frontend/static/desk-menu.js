@@ -1,5 +1,5 @@
 // @ts-check
-// Runs on every page of the desk: shows the numbers in the menu, and lets the key "/" go to the search box.
+// Runs on every page of the desk: shows the numbers in the menu, lets the key "/" go to the search box, and marks outdated results.
 
 export {};
 
@@ -30,6 +30,10 @@ document.addEventListener('keydown', (event) => {
 // A sum that the server has computed is wrong once its form changes.
 document.addEventListener('input', ({ target }) => {
   if (target instanceof HTMLInputElement) target.form?.querySelector('[data-outdated-by-input]')?.classList.add('outdated');
+});
+// A changed answer about an upload's rows applies only after the preview is updated, so the old preview can't be confirmed.
+document.getElementById('reading')?.addEventListener('change', () => {
+  for (const button of document.querySelectorAll('main button.primary')) button.setAttribute('disabled', '');
 });
 
 document.documentElement.dataset.ready = '';

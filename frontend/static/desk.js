@@ -36,10 +36,6 @@ if (picture && status && events) {
     status.replaceChildren(`${texts.signedOut} `, link);
   });
 }
-// A changed answer about an upload's rows applies only after the preview is updated, so the old preview can't be confirmed.
-document.getElementById('reading')?.addEventListener('change', () => {
-  for (const button of document.querySelectorAll('main button.primary')) button.setAttribute('disabled', '');
-});
 // Continues an operation with several steps. Without this script, the operator presses a button.
 const goesOn = document.querySelector('form[data-goes-on]');
 if (goesOn instanceof HTMLFormElement) goesOn.requestSubmit();

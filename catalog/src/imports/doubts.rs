@@ -61,13 +61,16 @@ impl Doubts {
         match reading.answers.goods.get(&category).copied().or(reading.answers.all_goods.then_some(true)) {
             Some(true) => {
                 fields.format = Some(Format::Other);
+                fields.authors = None;
                 // The file may give some goods the lower rate of books.
                 let rate = |class: &TaxClass| reading.tax_rates.as_ref().and_then(|rates| rates.get(class));
                 let has_lower_rate = rate(&TaxClass::STANDARD).is_some_and(|own| Some(own) != rate(&TaxClass::BOOKS));
                 let keeps_class = |class: &TaxClass| !class.is_books() || book.has_tax_rate && has_lower_rate;
                 fields.tax_class = fields.tax_class.take().filter(keeps_class).or(Some(TaxClass::STANDARD));
             }
-            Some(false) => (),
+            Some(false) => {
+                fields.tax_class.get_or_insert(TaxClass::BOOKS);
+            }
             None => {
                 self.likely_goods += u64::from(fields.authors.is_none());
                 if self.without_isbn.len() < MAX_CATEGORIES || self.without_isbn.contains_key(&category) {
@@ -102,11 +105,12 @@ impl Doubts {
         quantities.into_iter().chain(prices).chain(kinds)
     }
 
-    pub(super) fn warnings(self) -> impl Iterator<Item = Message> {
+    /// `has_tax_warning` says whether another warning names the items without an ISBN already.
+    pub(super) fn warnings(self, has_tax_warning: bool) -> impl Iterator<Item = Message> {
         let notes = [
             (self.sold_out > 0).then_some(ReadingNote::WithoutQuantity(self.sold_out)),
             (self.with_one_copy > 0).then_some(ReadingNote::OneCopyEach(self.with_one_copy)),
-            (self.likely_goods > 0).then_some(ReadingNote::WithoutIsbn(self.likely_goods)),
+            (self.likely_goods > 0 && !has_tax_warning).then_some(ReadingNote::WithoutIsbn(self.likely_goods)),
             (self.free.number > 0).then_some(ReadingNote::FreeBooks(self.free.number)),
         ];
         notes.into_iter().flatten().map(Message::from).chain(self.free.first)

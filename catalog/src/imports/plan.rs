@@ -318,9 +318,12 @@ impl Pass<'_> {
         if let (true, Some(stored), Some(rates)) = (book.has_tax_rate, stored, &self.file.reading.tax_rates) {
             book.fields.tax_class.take_if(|class| rates.get(class) == rates.get(&stored.tax_class.value));
         }
-        // Another shop may tax a mug like a book, but staff have said what it is.
+        // Another shop may tax a mug like a book, and call its vendor an author, but staff have said what it is.
         let is_goods = book.id.is_none() && stored.is_some_and(|stored| stored.format.value == Some(Format::Other));
-        book.fields.tax_class.take_if(|class| is_goods && class.is_books() && self.file.export.is_some());
+        if is_goods && self.file.export.is_some() {
+            book.fields.tax_class.take_if(|class| class.is_books());
+            book.fields.authors.take_if(|_| stored.is_some_and(|stored| stored.authors.value.is_empty()));
+        }
     }
 
     async fn add(

@@ -215,8 +215,9 @@ impl PreviewBuilder {
         let list_notes = list.into_iter().filter(|_| !has_unclear_columns).flat_map(|list| list.notes.clone());
         let has_classes =
             file.reading.tax_rates.as_ref().is_some_and(|rates| rates.values().min() != rates.values().max());
+        let has_tax_warning = has_classes && self.taxed_as_books > 0;
         let warnings = [
-            (has_classes && self.taxed_as_books > 0).then_some(ReadingNote::TaxedAsBooks(self.taxed_as_books)),
+            has_tax_warning.then_some(ReadingNote::TaxedAsBooks(self.taxed_as_books)),
             (!self.is_count && self.used_beside_stock > 0)
                 .then_some(ReadingNote::UsedBesideStock(self.used_beside_stock)),
             (self.dear_copies.number > 1).then_some(ReadingNote::FarAboveNew(self.dear_copies.number)),
@@ -224,7 +225,7 @@ impl PreviewBuilder {
         let warnings = list_notes.map(Message::from).chain(warnings.into_iter().flatten().map(Message::from));
         Preview {
             questions,
-            warnings: warnings.chain(self.dear_copies.first).chain(self.doubts.warnings()).collect(),
+            warnings: warnings.chain(self.dear_copies.first).chain(self.doubts.warnings(has_tax_warning)).collect(),
             digest: format!("{} {}", self.digest.finalize(), self.copies_digest.finalize()),
             ..self.preview
         }

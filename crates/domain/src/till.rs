@@ -30,6 +30,9 @@ pub struct TillLine {
     #[serde(default, skip_serializing_if = "crate::range::is_zero")]
     pub rest_cents: u32,
     pub is_return: bool,
+    /// Whether this return stands for a sale that the till has voided after an earlier file.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_voided_sale: bool,
     /// Whether it is about goods by weight, or about money alone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub moves_no_copy: bool,

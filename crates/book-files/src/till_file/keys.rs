@@ -78,7 +78,7 @@ pub fn line_key(line: &TillLine, place: usize) -> String {
 
 /// Returns the line that takes a sale back.
 pub fn reversal(sale: &TillLine) -> TillLine {
-    TillLine { key: key(day_of(sale), sale, &sale.key), is_return: true, ..sale.clone() }
+    TillLine { key: key(day_of(sale), sale, &sale.key), is_return: true, is_voided_sale: true, ..sale.clone() }
 }
 
 /// Drops the zeros that a spreadsheet would drop.

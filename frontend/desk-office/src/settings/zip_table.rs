@@ -120,7 +120,8 @@ pub(crate) async fn upload(AdministratorUpload(desk, mut form): AdministratorUpl
         no_rows: words.no_rows(),
     };
     let (rows, reading) = match upload.read(&desk, &mut form).await? {
-        Ok((rows, reading)) => (rows, Some(reading)),
+        Ok((rows, reading)) if reading.is_settled => (rows, Some(reading)),
+        Ok((_, reading)) => return ok_page(&ZipTablePage { reading: Some(reading), ..ZipTablePage::new(&desk, None) }),
         Err((status, message)) => return Ok(private_page(status, &refusal(message))),
     };
     let rates = match zip_file::read(&rows, texts) {

@@ -116,7 +116,11 @@ pub(crate) async fn preview(AdministratorUpload(desk, mut form): AdministratorUp
         ))
     };
     let sample = |(_, card): &(BalanceId, &ListedCard)| {
-        let last_day = card.last_day.map(|day| texts.day(day)).unwrap_or_default();
+        let last_day = match card.last_day {
+            Some(day) if day < settings.today() => format!("{} · {}", texts.day(day), words.expired()),
+            Some(day) => texts.day(day),
+            None => String::new(),
+        };
         [card.line.to_string(), card.code.ending().to_string(), texts.money(card.cents, &shop.currency), last_day]
     };
     let count = |label, count: usize| Fact { label, value: texts.number(count as u64) };

@@ -81,8 +81,10 @@ pub fn explain(texts: Texts, zone: &Zone, line: &TillLine, doubt: &Doubt, custom
             let more = (twins.len() > MAX_ORDERS).then(|| words.and_more(twins.len() - MAX_ORDERS));
             twins.iter().take(MAX_ORDERS).map(describe).chain(more).collect::<Vec<_>>().join(" ")
         }
-        Doubt::Return(_, None) => words.return_text().into(),
-        Doubt::Return(_, Some(counted_ms)) => words.return_counted(moment(*counted_ms)),
+        Doubt::Return(_, counted_ms) => {
+            let advice = counted_ms.map_or_else(|| words.return_text().into(), |ms| words.return_counted(moment(ms)));
+            if line.is_voided_sale { format!("{} {advice}", words.was_voided()) } else { advice }
+        }
         Doubt::TooFew { for_sale, reserved, packed, .. } => {
             let names =
                 |orders: &[OrderNumber]| texts.names(&orders.iter().map(|order| name(*order)).collect::<Vec<_>>());

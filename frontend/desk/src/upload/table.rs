@@ -76,6 +76,8 @@ pub struct ReadingForm {
     token: String,
     packed: String,
     questions: RowQuestions,
+    /// Whether it is clear for each row if it counts. Until then, the page shows no result and can't be confirmed.
+    pub is_settled: bool,
 }
 
 struct ReadTable {
@@ -108,7 +110,8 @@ impl<const N: usize> TableUpload<N> {
         }
         let token = desk.shop.people.staff.gate.form_token(&desk.session);
         let questions = RowQuestions::new(texts, &filter, subject);
-        Ok(Ok((table.rows(places, &filter), ReadingForm { path, token, packed, questions })))
+        let is_settled = filter.unclear_values().next().is_none();
+        Ok(Ok((table.rows(places, &filter), ReadingForm { path, token, packed, questions, is_settled })))
     }
 
     fn read_table(&self, texts: Texts, file: &[u8], today: Date) -> Result<(ReadTable, [Option<usize>; N]), String> {

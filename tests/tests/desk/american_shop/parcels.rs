@@ -104,13 +104,14 @@ async fn void_labels_ship_nothing_and_answers_are_remembered() {
     );
     let preview = upload(&service, PAGE, &file).await;
     preview.has_text(&["Row 2 is left out, because “Voided” is “TRUE”", "In row 3, “Label state” is “Klar”", "Weight"]);
-    ship(&service, preview.has_text(&["The file has several numbers"])).await.has_text(&["1 order is now shipped"]);
+    assert!(!preview.text.contains("/ship\""), "nothing is shipped while a row is unclear");
 
     let field = between(between(&preview.text, "“Klar” (1 row)", "</select>"), "name=\"", "\"");
     let [token, packed] = ["token", "packed"].map(|name| hidden(&preview.text, name).expect("a form"));
     let answer = [("token", token.as_bytes()), ("packed", packed.as_bytes()), (field, b"counts")];
     sends_file(&service.desk, &format!("{PAGE}/upload"), with_file(&answer, "", "")).await.has_text(&["Evri H01"]);
-    ship(&service, &upload(&service, PAGE, &file).await).await.has_text(&["1 order is now shipped"]);
+    let preview = upload(&service, PAGE, &file).await;
+    ship(&service, preview.has_text(&["The file has several numbers"])).await.has_text(&["2 orders are now shipped"]);
     let mut states = Vec::new();
     for order in &orders {
         let json = reload(&service, order).await;

@@ -144,8 +144,8 @@ texts! {
         other_goods_hint: en "These aren’t in your catalogue, so they change nothing.", de "Diese Artikel stehen nicht in Ihrem Katalog und ändern nichts.";
         begin: en "Import sales from", de "Verkäufe importieren ab";
         begin_hint:
-            en "Check this. It should be the moment you stopped scanning sales here, or last loaded your stock. Earlier sales are left out of this file and all later ones.",
-            de "Bitte prüfen: Gemeint ist der Zeitpunkt, seit dem Sie Verkäufe hier nicht mehr scannen oder zu dem Sie Ihren Bestand zuletzt geladen haben. Frühere Verkäufe werden in dieser und allen späteren Dateien ausgelassen.";
+            en "Check this. It should be the moment you stopped scanning sales here, or last loaded your stock. Earlier sales are left out of this file, and of later files from this till.",
+            de "Bitte prüfen: Gemeint ist der Zeitpunkt, seit dem Sie Verkäufe hier nicht mehr scannen oder zu dem Sie Ihren Bestand zuletzt geladen haben. Frühere Verkäufe werden in dieser und in späteren Dateien dieser Kasse ausgelassen.";
         wrong_begin: en "Enter a date and time that isn’t in the future.", de "Geben Sie einen Zeitpunkt an, der nicht in der Zukunft liegt.";
         options: en "How this file is read", de "So wird diese Datei gelesen";
         update: en "Update the preview", de "Vorschau aktualisieren";
@@ -194,6 +194,9 @@ texts! {
         all_recorded: en "Yes, as named below", de "Ja, wie unten genannt";
         own_sale: en "No, it’s another sale", de "Nein, ein anderer Verkauf";
         returns: en "Does this return go back on sale?", de "Kommt diese Rückgabe wieder in den Verkauf?";
+        was_voided:
+            en "This sale was imported earlier, and has been voided at the till since.",
+            de "Dieser Verkauf wurde früher importiert und ist inzwischen an der Kasse storniert worden.";
         return_text:
             en "Leave the stock alone if the book is damaged, or if you’ve already recorded the return on its order.",
             de "Lassen Sie den Bestand unverändert, wenn das Buch beschädigt ist oder Sie die Rückgabe schon bei der Bestellung erfasst haben.";
