@@ -165,9 +165,6 @@ impl Part {
             say(format_args!("{article}, receipt {receipt}: {reason}"));
         }
         self.left_out.iter().for_each(say);
-        if !self.unread_columns.is_empty() {
-            say(format_args!("These columns aren't read: {}.", self.unread_columns.join(", ")));
-        }
         for BadRow { row, reason } in &self.bad_rows {
             warn(format_args!("Row {row} is left out. {reason}"));
         }
@@ -188,6 +185,9 @@ impl Part {
         }
         if self.needs_from {
             say("The import will need --from, to say from when the sales count.");
+        }
+        if !self.unread_columns.is_empty() {
+            say(format_args!("These columns aren't read: {}.", self.unread_columns.join(", ")));
         }
     }
 }

@@ -75,7 +75,7 @@ async fn questions_stop_an_import_until_they_are_answered() {
         let path = start_import(&service.desk, &[("what", "import")], file).await;
         wait_for_import(&service.desk, &path, "Checked").await.has_text(&[question]);
         assert_eq!(export(&service).await, before);
-        again(&service, &path, &[answer], "Checked").await.has_text(&[effect, "Import this file"]);
+        again(&service, &path, &[answer, ("kind:", "books")], "Checked").await.has_text(&[effect, "Import this file"]);
         again(&service, &path, &[("what", "import"), ("price", "5")], "Imported")
             .await
             .has_text(&["Books added 1 Books changed 0"]);

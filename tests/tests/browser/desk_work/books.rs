@@ -29,6 +29,8 @@ async fn a_bookseller_replaces_the_samples_by_a_spreadsheet(engine: Engine) {
     browser.clicks(".tabs a[href='/desk/imports']").await;
     browser.chooses("input[type=file]", &file).await;
     browser.clicks("#upload .primary").await;
+    browser.clicks("input[name='kind:'][value=books]").await;
+    browser.clicks("#picture .primary").await;
     browser.says("#picture p", "Checked: all 30 rows are valid. Nothing has been imported yet").await;
     browser.clicks("#confirm .primary").await;
     browser.says("#picture p", "Imported 30 books").await;

@@ -171,7 +171,7 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
     let exported = export(&shop).await;
     assert!(
         exported.contains(",shelf,condition,condition_note,")
-            && exported.ends_with(",books,Krimi 2,new,,,,,,,,,,,\r\n"),
+            && exported.ends_with(",books,Krimi 2,new,,,,,,,,,,,,,,,,\r\n"),
         "{exported}"
     );
     submit(&desk, "/desk/books/406/edit", &[("title", "Parfum"), ("shelf", "")]).await;
