@@ -9,6 +9,7 @@ pub const MAX_FILE_BYTES: usize = 20_000_000;
 
 /// Copies of one article on one receipt. Open questions store these values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts, which open questions store")]
 pub struct TillLine {
     /// The same in every file that has this line: its day and a hash, such as `2027-01-04-9f3a61c2d04b7e15`.
     pub key: String,
