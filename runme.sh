@@ -22,6 +22,7 @@ usage() {
 Usage: ./runme.sh [COMMAND]
 
   (none)         build, open the shop, show how it works, and stay in the foreground; Ctrl-C closes the shop
+  demo           open a temporary shop with sample traffic, and a page on which you can stop and kill its replicas
   build          build bookend with all optimisations; from then on, this script starts that build
   test           run the everyday tests, as `cargo test` does. They need nothing but Rust and a C compiler
   test --slow    run the slow tests, in an optimised build: browsers, database servers, model checks and faults. As root, it
@@ -97,7 +98,8 @@ load() {
         say "This measures an unoptimised build, which is several times slower than a real shop."
         say "For real figures, run ./runme.sh build, and close and open the shop."
     fi
-    exec "$BIN_DIR/client" run --target "$shop" --runme "$BIN_DIR/bookend" "$@"
+    # Ctrl-C reaches `tee` too, and the client still has its report to print.
+    "$BIN_DIR/client" run --target "$shop" --runme "$BIN_DIR/bookend" "$@" | tee -ia "$DATA_DIR/logs/client.log"
 }
 
 # Builds the program unless replicas run: one that is restarted has to match the others.
@@ -182,7 +184,7 @@ case ${1:-} in
     lighthouse) lighthouse "${@:2}" ;;
     pictures) pictures ;;
     help | -h | --help) usage ;;
-    up | run | reload | sandbox) build_unless_open; exec "$BIN_DIR/bookend" "$@" ;;
+    up | run | reload | sandbox | demo) build_unless_open; exec "$BIN_DIR/bookend" "$@" ;;
     *) [ -x "$BIN_DIR/bookend" ] || build bookend; exec "$BIN_DIR/bookend" "$@" ;;
 esac
 exit $?

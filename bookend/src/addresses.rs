@@ -42,6 +42,7 @@ impl Shop {
             say("\nTo make this shop yours, open this link and choose your name and password:");
             say(format_args!("\n    {url}{link}\n"));
             say("It works once, within 24 hours. If you lose it, `bookend up` prints a new one.");
+            say("To watch round robin, the cache and propagation in a temporary shop, run `bookend demo`.");
         } else {
             let token = self.paths.secrets().join("operator.token");
             say(format_args!("\nSign in at the desk with your password, or with the token in {}.", token.display()));

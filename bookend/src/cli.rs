@@ -63,6 +63,10 @@ enum Command {
         #[arg(long)]
         sample_purchases: bool,
     },
+    /// Watch the design at work in a temporary shop with sample traffic, and stop or kill its replicas from a page
+    ///
+    /// It prints a link that signs you in. Your own shop is not affected. Ctrl-C closes the temporary shop and deletes it.
+    Demo,
     /// Create a new shop's secrets and opening stock, for containers that then run one replica each
     ///
     /// It starts nothing, and changes nothing if the shop exists. Run it with the data directory of the first catalog.
@@ -319,6 +323,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Up { start, replicas } if replicas.is_empty() => start::up(&mut shop, &start).await?,
         Command::Up { start, replicas } => start::up_only(&mut shop, &Start { only: replicas, ..start.start }).await?,
         Command::Run { start, sample_purchases } => return run::run(shop, &start, sample_purchases).await,
+        Command::Demo => return crate::demo::demo().await,
         Command::Create { stock } => shop.create(stock.as_deref())?,
         Command::Down { replicas } => stop::down(&shop, &replicas).await?,
         Command::Reload { replicas } => reload::reload(&mut shop, &replicas).await?,

@@ -1,12 +1,14 @@
 //! `bookend logs`: the logs of the replicas. Those of other machines are copied first.
 
 mod line;
+mod request;
 mod tail;
 
-use crate::out::warn;
-use crate::shop::{Shop, failed};
+use crate::out::{say, warn};
+use crate::shop::{Shop, failed, failed_at};
 use clap::Args;
 use serve::command_line::{Fatal, Listing};
+use serve::request_id::RequestId;
 use std::fs;
 use std::io::{self, IsTerminal as _};
 use std::path::PathBuf;
@@ -28,6 +30,11 @@ pub(crate) struct LogsArgs {
     /// How many lines to show; in a pipe, this many of each log [default: 200, or 20 with --follow]
     #[arg(short = 'n', long, value_name = "NUMBER")]
     lines: Option<usize>,
+    /// Show the lines of one request, whose id is in the header X-Request-Id, in readable form and in time order
+    ///
+    /// To see every step of a purchase, open the shop with `RUST_LOG=info,purchase=debug`, or use `bookend demo`.
+    #[arg(long, value_name = "ID", conflicts_with_all = ["follow", "lines"])]
+    request: Option<RequestId>,
 }
 
 /// Shows the end of one log, or of all.
@@ -65,6 +72,10 @@ pub(crate) async fn logs(shop: &Shop, arguments: &LogsArgs) -> Result<(), Fatal>
             if names.is_empty() { String::new() } else { format!(". There are logs for {}", names.join(", ")) };
         return Err(Fatal::Failed(format!("there is no log{of} in {}{others}", directory.display())));
     }
+    if let Some(id) = &arguments.request {
+        errors.iter().for_each(warn);
+        return print_request(id, &selected);
+    }
     let lines = arguments.lines.unwrap_or(if follow { 20 } else { 200 });
     let mut tail = Tail::new(selected, lines).map_err(failed)?;
     print(&mut tail, lines, follow).map_err(failed)?;
@@ -88,6 +99,24 @@ pub(crate) async fn logs(shop: &Shop, arguments: &LogsArgs) -> Result<(), Fatal>
         result = keep_printing(tail) => result.map_err(failed),
         () = keep_fetching => Ok(()),
     }
+}
+
+fn print_request(id: &RequestId, files: &[PathBuf]) -> Result<(), Fatal> {
+    let read = |file: &PathBuf| {
+        let older = fs::read(file.with_extension("log.1")).unwrap_or_default();
+        let text = [older, fs::read(file).map_err(failed_at(file))?].concat();
+        let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+        Ok((name, String::from_utf8_lossy(&text).into_owned()))
+    };
+    let lines = request::follow(id.as_str(), &files.iter().map(read).collect::<Result<Vec<_>, Fatal>>()?);
+    if lines.is_empty() {
+        return Err(failed(format!(
+            "no log has a line about request {id}. Successful purchases are logged only in `bookend demo`, and in a shop that was \
+             opened with RUST_LOG=info,purchase=debug"
+        )));
+    }
+    lines.iter().for_each(say);
+    Ok(())
 }
 
 async fn keep_printing(mut tail: Tail) -> io::Result<()> {

@@ -11,6 +11,7 @@ mod boot;
 mod cli;
 mod data_checks;
 mod database;
+mod demo;
 mod env_cfg;
 mod env_cfg_edits;
 mod environment;

@@ -29,20 +29,32 @@ pub(crate) struct Sandbox {
     command: Vec<OsString>,
 }
 
-const REPLICAS: [&str; 8] = ["frontend", "catalogA", "catalogB", "orderA", "orderB", "cartA", "cartB", "cartC"];
+pub(crate) const REPLICAS: [&str; 8] =
+    ["frontend", "catalogA", "catalogB", "orderA", "orderB", "cartA", "cartB", "cartC"];
 
 /// Runs the command, and returns its exit status. A signal ends the command and closes the shop.
 pub(crate) async fn sandbox(options: &Sandbox) -> Result<ExitCode, Fatal> {
     let files = TemporaryShop::new(&REPLICAS, "").map_err(failed)?;
-    let mut shop = Shop::new(&ShopArgs { env: files.env_cfg(), data: files.data() }, None, true)?;
     // The only place where the program starts the simulation.
     let stripe = options.payments.then(Double::start).transpose().map_err(failed)?;
-    if let Some(stripe) = &stripe {
-        shop.stripe_api_url = Some(stripe.url().to_owned());
-    }
+    with_temporary_shop(&files, async |shop| {
+        if let Some(stripe) = &stripe {
+            shop.stripe_api_url = Some(stripe.url().to_owned());
+        }
+        open_and_execute(shop, options).await
+    })
+    .await
+}
+
+/// Does `work` with the shop of these files until it is done or a signal comes, and then stops the shop.
+pub(crate) async fn with_temporary_shop(
+    files: &TemporaryShop,
+    work: impl AsyncFnOnce(&mut Shop) -> Result<ExitCode, Fatal>,
+) -> Result<ExitCode, Fatal> {
+    let mut shop = Shop::new(&ShopArgs { env: files.env_cfg(), data: files.data() }, None, true)?;
     let mut signals = Signals::listen()?;
     let ended = tokio::select! {
-        ended = open_and_execute(&mut shop, options) => ended,
+        ended = work(&mut shop) => ended,
         signal = signals.next() => Ok(signal.exit_code()),
     };
     if let Err(error) = stop::down(&shop, &[]).await {

@@ -35,6 +35,8 @@ pub(crate) struct Shop {
     pub(crate) stripe_api_url: Option<String>,
     /// The settings that replicas ran with before this command stopped them, unless it has others.
     pub(crate) inherited: Variables,
+    /// The variables of this command that its replicas don't get.
+    pub(crate) unset: &'static [&'static str],
 }
 
 impl Shop {
@@ -57,6 +59,7 @@ impl Shop {
             address,
             only_here,
             inherited: Variables::new(),
+            unset: &[],
             stripe_api_url: std::env::var(STRIPE_API_URL).ok().filter(|url| !url.is_empty()),
         })
     }
@@ -116,6 +119,9 @@ impl Shop {
 
     /// Sets the environment by which a process finds this shop, and its simulation of Stripe if it has one.
     pub(crate) fn configure<'c>(&self, command: &'c mut Command) -> &'c mut Command {
+        for name in self.unset {
+            command.env_remove(name);
+        }
         command.envs(&self.inherited);
         command.envs(self.stripe_api_url.iter().map(|url| (STRIPE_API_URL, url)));
         command.env("ENV_CFG", &self.env_cfg).env("DATA_DIR", self.paths.root())

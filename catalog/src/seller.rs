@@ -23,7 +23,10 @@ use futures::future::join_all;
 use journal::ActorId;
 use replica::WriteError;
 use serve::KeyedLock;
+use serve::purchase_log::{PurchaseLog, TARGET};
+use serve::recent::PerSecond;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use stock::command::{Command, Lack, NotSold, TransferAnswer};
 use stock::peer_sales::{Ask, ForwardOutcome, Gathered, Gathering, PeerSaleStep, SaleWithPeers};
@@ -45,12 +48,18 @@ pub(crate) struct Seller {
     /// Sales that need a peer's units run one at a time if their baskets start with the same book, so that they don't
     /// compete for the units that arrive.
     gathering: KeyedLock<ItemId>,
+    sales: Arc<PerSecond>,
 }
 
 impl Seller {
     /// Creates a seller that fetches missing units from these peers.
     pub(crate) fn new(peers: Peers) -> Self {
-        Self { peers, locks: KeyedLock::default(), gathering: KeyedLock::default() }
+        Self { peers, locks: KeyedLock::default(), gathering: KeyedLock::default(), sales: Arc::default() }
+    }
+
+    /// Returns the number of sales in the last ten seconds.
+    pub(crate) fn recent_sales(&self) -> u64 {
+        self.sales.in_window()
     }
 
     /// Sells from this catalog's own units, without waiting for a peer. After [`Refused::NeedsPatience`], the caller
@@ -124,8 +133,22 @@ impl Seller {
     /// error is the decision not to sell.
     async fn sell_here(&self, purchase: Purchase) -> Result<Result<CommittedSale, NotSold>, Refused> {
         let refuse = |error: WriteError| Refused::NotNow { status: error.problem().status, reason: error.to_string() };
+        let log = PurchaseLog::new(&purchase.request_id);
         let reply = self.peers.replica.execute_before(Command::Sell(purchase), serve::expiry::deadline()).await;
-        reply.map(stock::command::Reply::sold).map_err(refuse)
+        let sold = reply.map(stock::command::Reply::sold).map_err(refuse)?;
+        if sold.is_ok() {
+            self.sales.increment();
+        }
+        log.write(|| match &sold {
+            Ok(CommittedSale { sale, at, .. }) => {
+                tracing::debug!(target: TARGET, order = %sale.number, journal = %at.actor, entry = at.seq, "sold the books");
+            }
+            Err(NotSold::NeedsUnits(_)) => tracing::debug!(target: TARGET, "needs copies from another catalog"),
+            Err(NotSold::Refused(refused)) => {
+                tracing::debug!(target: TARGET, problem = refused.problem().kind.as_str(), "refused the sale");
+            }
+        });
+        Ok(sold)
     }
 
     /// Forwards the sale to the replica of actor `holder`, then reads its journal, so that a repeated request here gets the

@@ -142,6 +142,7 @@ async fn return_to_service(
         peers.fleet.until_any_ready(Duration::from_millis(300)).await;
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
+    peers.links.finish_catch_up();
     // Counted before the replica is ready, so that `bookend up` can rely on the alarm about stranded units.
     stranded.count().await;
     // Last, because from here on no other catalog packs this one's orders.
@@ -153,7 +154,7 @@ async fn return_to_service(
 
 /// Adds details to `/readyz` and the about page.
 fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
-    let AppState { peers, finder, currency, supplier_lists, .. } = app;
+    let AppState { peers, finder, currency, supplier_lists, seller, .. } = app;
     let totals = Totals::default();
     task::spawn(totals.clone().count(peers.clone()));
     readiness.set_detail(Arc::new(move || {
@@ -162,6 +163,7 @@ fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
             handover: peers.handover_status(),
             misses_peer: peers.active_peers().iter().any(|peer| peers.fleet.is_absent(&peer.name)),
             titles: Some(totals.titles()),
+            recent_sales: Some(seller.recent_sales()),
             search: finder.detail(),
             has_promotion: finder.has_promotion(),
             units_held: Some(totals.units_held()),

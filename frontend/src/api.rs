@@ -4,7 +4,15 @@ use std::sync::LazyLock;
 use storefront::api::{self, Scopes, openapi};
 use utoipa::openapi::OpenApi;
 
-pub(crate) static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| openapi::build(scopes(), desk_api::SCHEMAS));
+pub(crate) static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| {
+    let mut document = openapi::build(scopes(), desk_api::SCHEMAS);
+    // utoipa has no field for this section of OpenAPI 3.1, but writes whatever is among the extensions.
+    document
+        .extensions
+        .get_or_insert_default()
+        .insert("webhooks".into(), operations::describe_webhooks(web::openapi::DESK));
+    document
+});
 
 pub(crate) fn scopes() -> Scopes {
     api::scopes(desk_api::endpoints(), operations::endpoints())

@@ -6,7 +6,7 @@ use actix_web::middleware::from_fn;
 use actix_web::web::{Data, ServiceConfig, scope, to};
 use anstream::println;
 use cluster::{Member, MembershipSetting, Paths, Roster, Secrets, Tier, TrustedProxies};
-use desk_system::System;
+use desk_system::{Demo, System};
 use membership::{Membership, View};
 use operations::{Config, Operations};
 use payments::stripe::StripeApi;
@@ -191,7 +191,7 @@ pub fn bind(
     let Settings { cache, currency, url, certificate, is_public, renewer, public_ports, stripe_api, library_api_url } =
         settings;
     let readiness = Readiness::new(&member.name);
-    let members =
+    let members: Vec<Member> =
         [&tiers.frontends, &tiers.catalogs, &tiers.orders, &tiers.carts].into_iter().flatten().cloned().collect();
     let caller = Caller::new(&secrets, &member.name);
     let clients = Clients {
@@ -204,6 +204,7 @@ pub fn bind(
         task::spawn(clients.objects.clone().follow(tiers.carts, listed));
     }
 
+    let demo = Demo::find(&tiers.paths, &members, is_public || url.is_some());
     let operations_config = Config::new(member.clone(), secrets.cluster, tiers.paths.clone(), tiers.env_cfg.clone());
     let config = ShopConfig {
         name: member.name.clone(),
@@ -227,7 +228,7 @@ pub fn bind(
         clients.clone(),
         readiness.clone(),
     ));
-    let system = Arc::new(System::new(Arc::clone(&shop), clients.clone()));
+    let system = Arc::new(System::new(Arc::clone(&shop), clients.clone(), tiers.share_database, demo));
     let reporting = Arc::clone(&shop);
     let alarms = Arc::clone(&operations.alarms);
     let offsite = Arc::clone(&operations.offsite);
@@ -260,7 +261,7 @@ pub fn bind(
             config.app_data(url.clone());
         }
         config.app_data(trusted_proxies.clone());
-        config.app_data(operations_data.clone());
+        config.app_data(operations_data.clone()).app_data(Arc::clone(&system_data.responses));
         routes(config, &shop_data, &system_data);
     };
     let bound = server.bind_also_at(&public_ports, shared_addresses, Arc::new(configure))?;
@@ -301,6 +302,7 @@ fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, system: &Data<System>) 
             .app_data(system.clone())
             .app_data(ErrorStyle::Classic)
             .configure(|config| endpoint::register(config, page_endpoints(), |resource| resource))
+            .configure(|config| endpoint::register(config, system.demo_endpoints(), |resource| resource))
             .default_service(to(pages::unknown))
             .wrap(from_fn(desk::as_desk_pages))
             .wrap(from_fn(as_pages))

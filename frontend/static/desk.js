@@ -4,6 +4,9 @@
 
 import { follow } from './live.js';
 
+/** The longest time that a click takes. */
+const CLICK_MS = 900;
+
 const picture = document.getElementById('picture');
 const status = document.getElementById('live');
 const events = picture?.dataset.events;
@@ -13,13 +16,19 @@ if (picture && status && events) {
     if (status.textContent !== text) status.textContent = text;
   };
   const texts = status.dataset;
+  // A click is lost if its button is replaced between pressing and releasing it.
+  let pressedMs = -Infinity;
+  for (const press of ['pointerdown', 'keydown']) picture.addEventListener(press, () => (pressedMs = performance.now()));
+  /** @param {Element} control */
+  const identify = (control) => ['href', 'name', 'value'].map((name) => control.getAttribute(name)).join();
   const stop = follow(events, ['picture', 'over'], ({ type, data }) => {
+    if (type === 'picture' && picture.hasAttribute('data-every-second') && performance.now() - pressedMs < CLICK_MS) return;
     const at = document.activeElement;
-    const href = at && picture.contains(at) ? at.getAttribute('href') : null;
+    const focused = at && picture.contains(at) ? identify(at) : null;
     picture.innerHTML = data;
-    // Keeps the focus on the same link of the picture.
-    const link = [...picture.querySelectorAll('a')].find((one) => href !== null && one.getAttribute('href') === href);
-    link?.focus({ preventScroll: true });
+    // Keeps the focus on the same link or button of the picture.
+    const control = [...picture.querySelectorAll('a, button')].find((one) => identify(one) === focused);
+    if (control instanceof HTMLElement) control.focus({ preventScroll: true });
     if (type === 'picture') return announce(texts.live);
     // This was the last event; do not reconnect.
     stop();

@@ -21,6 +21,7 @@ use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serde::Serialize;
 use serve::fleet::abandon_when;
+use serve::purchase_log::{PurchaseLog, TARGET};
 use serve::stand_in::CatalogRouter;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, expiry};
 use std::collections::BTreeMap;
@@ -188,6 +189,8 @@ impl Catalogs {
         requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Result<CommittedSale, Refused>, CallError> {
         requests.record_request(catalog.name.clone());
+        PurchaseLog::new(&purchase.request_id)
+            .write(|| tracing::debug!(target: TARGET, to = %catalog.name, "asks a catalog to sell"));
         let purchase = Purchase { repeated: false, ..purchase.clone() };
         let has_better_choice = || alternatives.iter().any(|other| self.fleet.is_ready(&other.name));
         let give_up = |patience| self.fleet.until_dispensable(&catalog.name, Some(patience), has_better_choice);

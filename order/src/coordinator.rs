@@ -25,6 +25,7 @@ use futures::future::join_all;
 use order_rules::{Command, Pace, PurchaseStep, StoredOrder, purchase_step};
 use replica::{Links, ReadError, Replica, WriteError};
 use serve::KeyedLock;
+use serve::purchase_log::{PurchaseLog, TARGET};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
@@ -134,6 +135,12 @@ impl Coordinator {
         let CommittedSale { sale, at, items } = self.catalogs.sell(purchase, pace).await?;
         let stored = self.store_confirmed(RecordedSale::new(sale, at)).await;
         let stored = stored.inspect_err(|_| self.catalogs.not_stored(purchase.order))?;
+        PurchaseLog::new(&purchase.request_id).write(|| {
+            let me = self.replica.published().me;
+            for (journal, entry) in stored.placed.iter().filter(|(actor, _)| Some(*actor) == me) {
+                tracing::debug!(target: TARGET, order = %stored.order.number, %journal, entry, "stored the order");
+            }
+        });
         Ok((stored, items))
     }
 

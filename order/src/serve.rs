@@ -85,6 +85,7 @@ async fn return_to_service(coordinator: Coordinator, peers: Vec<Member>, readine
             tokio::time::sleep(PEER_STARTUP_WAIT / 10).await;
         }
     }
+    coordinator.links.finish_catch_up();
     // Frontends read customer data that are still missing here from the peers.
     let _ = tokio::time::timeout(PEER_STARTUP_WAIT, fetch_missing(&coordinator)).await;
     readiness.release("catching-up");

@@ -40,7 +40,20 @@ pub(super) fn read_lines(name: &str, log: &str, modified: Duration) -> Vec<LogLi
 }
 
 fn parse(name: &str, line: &str) -> Option<LogLine> {
-    let JsonLine { timestamp, level, message, mut fields } = serde_json::from_str(line).ok()?;
+    describe(name, serde_json::from_str(line).ok()?)
+}
+
+/// Reads one of the lines of a request, which need not repeat its id. The first digits of a journal's id tell it from the others.
+pub(super) fn parse_step(name: &str, line: &str) -> Option<LogLine> {
+    let mut line: JsonLine = serde_json::from_str(line).ok()?;
+    line.fields.remove("request_id");
+    if let Some(Value::String(journal)) = line.fields.get_mut("journal") {
+        *journal = journal.chars().take(8).collect();
+    }
+    describe(name, line)
+}
+
+fn describe(name: &str, JsonLine { timestamp, level, message, mut fields }: JsonLine) -> Option<LogLine> {
     let time = humantime::parse_rfc3339(&timestamp).ok()?.duration_since(UNIX_EPOCH).ok()?;
     fields.retain(|key, value| key != "target" && !(key == "replica" && value == name));
     let is_word = |text: &&str| !text.is_empty() && !text.contains([' ', '"']);

@@ -95,6 +95,16 @@ impl Paths {
     pub fn rehearsal(&self) -> PathBuf {
         self.root.join("rehearsal")
     }
+
+    /// Returns the directory that marks the temporary shop of `bookend demo`.
+    pub fn demo(&self) -> PathBuf {
+        self.root.join("demo")
+    }
+
+    /// Returns the file that exists while the sample traffic of a demo is switched off.
+    pub fn demo_pause(&self) -> PathBuf {
+        self.demo().join("traffic-paused")
+    }
 }
 
 /// Adds the path to the error of a file.

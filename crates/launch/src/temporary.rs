@@ -7,10 +7,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use tempfile::TempDir;
 
-/// Variables of the caller that are meant for another shop.
-const INHERITED_SETTINGS: [&str; 6] =
-    ["FRONTEND_CACHE", "MOST_DATA_MIB", "SEED", "SHOP_URL", "STRIPE_API_URL", "SUPERVISE"];
-
 /// A temporary folder with an `env.cfg` whose replicas have free ports on the loopback address.
 ///
 /// It starts no process. Dropping it deletes the folder and releases the ports, so stop the replicas first.
@@ -22,6 +18,10 @@ pub struct TemporaryShop {
 }
 
 impl TemporaryShop {
+    /// Variables of the caller that are meant for another shop.
+    pub const INHERITED_SETTINGS: [&'static str; 6] =
+        ["FRONTEND_CACHE", "MOST_DATA_MIB", "SEED", "SHOP_URL", "STRIPE_API_URL", "SUPERVISE"];
+
     /// Creates the folder in the system's temporary directory. `settings` are further lines of `env.cfg`.
     pub fn new(replicas: &[&str], settings: &str) -> io::Result<Self> {
         Self::new_in(&std::env::temp_dir(), replicas, settings)
@@ -88,7 +88,7 @@ impl TemporaryShop {
 
     /// Directs a command of `bookend` at this shop, whatever the environment of this process says.
     pub fn direct(&self, mut command: Command) -> Command {
-        for name in INHERITED_SETTINGS {
+        for name in Self::INHERITED_SETTINGS {
             command.env_remove(name);
         }
         command.envs(self.variables());

@@ -519,6 +519,17 @@ pub struct ListWritten {
     pub acks: usize,
 }
 
+/// The response to deleting a list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct ListDeleted {
+    /// The list's id.
+    #[cfg_attr(feature = "openapi", schema(value_type = String, format = "uuid"))]
+    pub id: Uuid,
+    /// Number of replicas that have stored the deletion so far, at least 1. The others receive it later.
+    pub acks: usize,
+}
+
 /// A cart.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]

@@ -14,6 +14,12 @@ pub(crate) fn quantities<'de, D: Deserializer<'de>>(from: D) -> Result<BTreeMap<
     Ok(many.into_iter().map(|(title, Many(quantity))| (title, quantity)).collect())
 }
 
+pub(crate) fn some_quantities<'de, D: Deserializer<'de>>(
+    from: D,
+) -> Result<Option<BTreeMap<String, Quantity>>, D::Error> {
+    quantities(from).map(Some)
+}
+
 pub(crate) fn version<'de, D: Deserializer<'de>>(from: D) -> Result<VersionVector, D::Error> {
     #[derive(Deserialize)]
     struct Number(#[serde(deserialize_with = "domain::whole::number")] i64);

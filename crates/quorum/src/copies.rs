@@ -8,6 +8,11 @@ pub struct Copies<R> {
     are_shared: bool,
 }
 
+/// Returns the size of a quorum among so many holders of a key.
+pub const fn majority(holders: usize) -> usize {
+    holders / 2 + 1
+}
+
 impl<R: Clone + PartialEq> Copies<R> {
     /// The replicas of one layout, in order of preference.
     pub fn from_replicas(replicas: Vec<R>) -> Self {
@@ -42,7 +47,7 @@ impl<R: Clone + PartialEq> Copies<R> {
         if self.are_shared {
             return self.sets.iter().flatten().any(has);
         }
-        self.sets.iter().all(|set| set.iter().filter(|replica| has(replica)).count() > set.len() / 2)
+        self.sets.iter().all(|set| set.iter().filter(|replica| has(replica)).count() >= majority(set.len()))
     }
 
     /// Returns the least preferred replicas that a quorum can do without, while those that are `down` are missing too.

@@ -17,7 +17,7 @@ mod read;
 mod write;
 
 pub use comparison::lacking;
-pub use copies::Copies;
+pub use copies::{Copies, majority};
 pub use hints::{Due, Hints};
 pub use read::{Found, Read, ReadStep};
 pub use write::{QuorumWriteError, Write, WriteStep, Written};

@@ -1,8 +1,8 @@
 //! The replication protocol between replicas of one tier: heads, missing entries, and pushed entries.
 
 use crate::{Replica, Stored, store};
-use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
+use actix_web::{HttpRequest, HttpResponse};
 use journal::{ActorId, Heads, Held, Run};
 use public_api::classic::Nothing;
 use serde::{Deserialize, Serialize};
@@ -105,9 +105,11 @@ async fn pull<M: Stored>(
 async fn push<M: Stored>(
     _: Insider,
     replica: Data<Replica<M>>,
+    request: HttpRequest,
     push: input::Json<Push>,
 ) -> Result<HttpResponse, Refusal> {
-    replica.absorb(push.into_inner().runs).await?;
+    replica.receive(push.into_inner().runs, request.path()).await?;
+    replica.pushes.increment();
     let published = replica.published();
     let (heads, me) = (published.held.heads.clone(), published.me);
     let (item, message, status) = (Nothing {}, Nothing {}, "Success".to_owned());

@@ -24,9 +24,10 @@ use journal::{ActorId, Frozen, Heads, Held, Run};
 use serve::{CallError, Caller, Fleet, task};
 use sql::Data;
 use std::iter::once;
-use std::time::Duration;
+use std::sync::{Arc, OnceLock};
+use std::time::{Duration, Instant};
 use wire::paths;
-use wire::readiness::JournalDetail;
+use wire::readiness::{CatchUp, JournalDetail};
 
 /// Time between two comparisons of heads.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -75,24 +76,46 @@ pub struct Links<M: Stored> {
     caller: Caller,
     fleet: Fleet,
     pushes: Pushes,
+    start: Arc<Start>,
+}
+
+/// When the links started, and how many entries the replica had then.
+struct Start {
+    at: Instant,
+    entries: u64,
+    catch_up: OnceLock<CatchUp>,
+}
+
+fn count_entries(published: &Published) -> u64 {
+    published.held.heads.values().map(|head| head.seq).sum()
 }
 
 impl<M: Stored> Clone for Links<M> {
     fn clone(&self) -> Self {
         let (replica, caller, fleet) = (self.replica.clone(), self.caller.clone(), self.fleet.clone());
-        Self { replica, caller, fleet, pushes: self.pushes }
+        Self { replica, caller, fleet, pushes: self.pushes, start: Arc::clone(&self.start) }
     }
 }
 
 impl<M: Stored> Links<M> {
     /// Starts two tasks for each peer: one pushes, one pulls.
     pub fn start(replica: Replica<M>, caller: Caller, fleet: Fleet, pushes: Pushes) -> Self {
-        let links = Self { replica, caller, fleet, pushes };
+        let start =
+            Start { at: Instant::now(), entries: count_entries(&replica.published()), catch_up: OnceLock::new() };
+        let links = Self { replica, caller, fleet, pushes, start: Arc::new(start) };
         for peer in links.fleet.members() {
             task::spawn(links.clone().push(peer.clone()));
             task::spawn(links.clone().keep_catching_up(peer.clone()));
         }
         links
+    }
+
+    /// Records that the replica has read what it missed while it was down.
+    pub fn finish_catch_up(&self) {
+        self.start.catch_up.get_or_init(|| CatchUp {
+            entries: count_entries(&self.replica.published()).saturating_sub(self.start.entries),
+            took_ms: u64::try_from(self.start.at.elapsed().as_millis()).unwrap_or(u64::MAX),
+        });
     }
 
     /// The peers whose copies are worth waiting for: those that are not known to be down, and not far behind.
@@ -118,16 +141,19 @@ impl<M: Stored> Links<M> {
     /// The details in `/readyz` that every replica with a journal reports.
     pub fn detail(&self) -> JournalDetail {
         let published = self.replica.published();
-        let mine = published.me.map_or(0, |me| published.seq(me));
+        let written = |me| once(me).chain(published.held.journals_handed_to(me));
         let lacks = |peer: String| {
-            let held = published.me.map_or(0, |me| self.replica.held_by(&peer, me));
-            (peer, mine.saturating_sub(held))
+            let missing = |journal| published.seq(journal).saturating_sub(self.replica.held_by(&peer, journal));
+            let entries = published.me.into_iter().flat_map(written).map(missing).sum();
+            (peer, entries)
         };
         let heads = published.held.heads.iter().map(|(actor, head)| (actor.to_string(), head.seq));
         JournalDetail {
             database_fails: published.is_failing || published.is_full,
             actor: published.me.map(|me| me.to_string()),
             heads: heads.collect(),
+            recent_pushes: Some(self.replica.pushes.in_window()),
+            catch_up: self.start.catch_up.get().copied(),
             lag: Some(self.peers().into_iter().map(lacks).collect()),
             frozen: published.held.frozen.iter().map(|(actor, reason)| (actor.to_string(), reason.clone())).collect(),
             retired: published.held.retired.keys().map(ToString::to_string).collect(),
@@ -209,7 +235,7 @@ impl<M: Stored> Links<M> {
             }
             let pull = Pull { held: before.held.pull_positions() };
             let runs: Vec<Run> = self.caller.post(peer, paths::PULL_JOURNAL, &pull, timeouts::REQUEST).await?;
-            if let Err(error) = self.replica.absorb(runs).await {
+            if let Err(error) = self.replica.receive(runs, paths::PULL_JOURNAL).await {
                 tracing::warn!(peer = %peer.name, %error, "can't store the peer's journal entries");
                 return Err(error.into());
             }

@@ -8,6 +8,7 @@ use crate::writer::Work;
 use domain::{Problem, ProblemKind};
 use journal::{ActorId, Frozen, Held, Reach, Run, Tail};
 use rusqlite::Connection;
+use serve::purchase_log;
 use serve::{ClassicRefusal, Refusal};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -130,6 +131,8 @@ pub struct Replica<M: Stored> {
     pub(crate) tail: Arc<Mutex<Option<Tail>>>,
     pub(crate) peers: Arc<Mutex<Peers>>,
     pub(crate) reached: watch::Sender<()>,
+    /// The pushes that it has received.
+    pub(crate) pushes: Arc<serve::recent::PerSecond>,
 }
 
 /// The last reports of the peers.
@@ -148,6 +151,7 @@ impl<M: Stored> Clone for Replica<M> {
             tail: self.tail.clone(),
             peers: self.peers.clone(),
             reached: self.reached.clone(),
+            pushes: self.pushes.clone(),
         }
     }
 }
@@ -176,6 +180,22 @@ impl<M: Stored> Replica<M> {
         let (answer, answered) = oneshot::channel();
         self.enqueue(Work::Absorb(runs, answer))?;
         answered.await.unwrap_or(Err(WriteError::Stopping))
+    }
+
+    /// Like [`Self::absorb`], and logs the new entries for those who follow a purchase. `route` is how they have come.
+    pub(crate) async fn receive(&self, runs: Vec<Run>, route: &str) -> Result<(), WriteError> {
+        if !purchase_log::is_enabled() {
+            return self.absorb(runs).await;
+        }
+        let before: BTreeMap<_, _> = runs.iter().map(|run| (run.actor, self.published().seq(run.actor))).collect();
+        self.absorb(runs).await?;
+        for (journal, held) in before {
+            let (first, last) = (held + 1, self.published().seq(journal));
+            if first <= last {
+                tracing::debug!(target: purchase_log::TARGET, %journal, first, last, route, "stored a peer's entries");
+            }
+        }
+        Ok(())
     }
 
     /// Stores a fact about this replica's data; returns when it is on disk.

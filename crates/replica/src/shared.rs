@@ -51,6 +51,7 @@ pub(crate) fn start<M: Stored>(
         tail: tail.clone(),
         peers: Arc::new(Mutex::new(Peers::default())),
         reached: watch::channel(()).0,
+        pushes: Arc::default(),
     };
     let writer = Writer { tables: machine, database: Engine::Shared(shared, watch), tail, me, published, is_loading };
     let thread = task::spawn_thread("writer", move || {

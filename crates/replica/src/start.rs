@@ -143,6 +143,7 @@ impl<M: Stored> Replica<M> {
             tail: tail.clone(),
             peers: Arc::new(Mutex::new(Peers::default())),
             reached: watch::channel(()).0,
+            pushes: Arc::default(),
         };
         task::spawn(hold_readiness_when_actor_ends(replica.follow(), readiness.clone()));
         let files = Files { database: database.writer, witness, tail, actor, rejoin };

@@ -8,6 +8,7 @@ use crate::connection_slots::Connection;
 use crate::framing::leave_out_chunks;
 use crate::head_timeout::Exchange;
 use crate::origin::https_address;
+use crate::recent::Responses;
 use crate::reply::{Explanation, restyle};
 use crate::request_id::{self, RequestId};
 use crate::{arriving, guard};
@@ -24,6 +25,7 @@ use futures::future::{LocalBoxFuture, Ready, ready};
 use metrics::{Counter, Histogram};
 use std::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// Each peer requests these several times a second, so they are logged at `debug`.
@@ -219,6 +221,13 @@ thread_local! {
 
 /// Counts the request by its route, not its path: a label must not have one value for each book.
 fn measure(request: &HttpRequest, status: StatusCode, duration: Duration) {
+    let path = request.path();
+    if !path.starts_with(INTERNAL_PREFIX)
+        && !PROBES.contains(&path)
+        && let Some(responses) = request.app_data::<Arc<Responses>>()
+    {
+        responses.record(path, status.is_server_error(), duration);
+    }
     let (class, name) = class(status);
     METERS.with_borrow_mut(|meters| {
         let position = meters.iter().position(|(route, _)| route == request.path());

@@ -85,6 +85,15 @@ pub(crate) fn wakes_others() -> bool {
     ACTIVITY.get().is_none_or(|activity| activity.is_recent(&activity.visit_s))
 }
 
+/// Waits for as long as this process is idle.
+pub async fn until_awake() {
+    let Some(activity) = ACTIVITY.get() else { return };
+    let wake_up = activity.wake_up.notified();
+    if !activity.is_recent(&activity.work_s) {
+        wake_up.await;
+    }
+}
+
 /// Waits between two polls: for `interval`, and longer while the process is idle.
 pub async fn pause(interval: Duration) {
     match ACTIVITY.get() {

@@ -34,6 +34,8 @@ pub mod keyed_lock;
 pub mod origin;
 mod paged;
 pub mod params;
+pub mod purchase_log;
+pub mod recent;
 pub mod reply;
 pub mod request_id;
 pub mod server;

@@ -97,6 +97,8 @@ impl Params {
     }
 
     fn add(&mut self, name: String, given: RawParam) -> Result<(), Problem> {
+        // Some of the original clients call it so.
+        let name = if name == "itemNum" { "id".to_owned() } else { name };
         match self.get(&name) {
             Some(before) if before.equals(&given) => Ok(()),
             Some(_) => Err(Problem::invalid(&name, format!("{} is given twice.", printable(&name)))),
@@ -177,6 +179,17 @@ impl Params {
             Some(RawParam::Number(_) | RawParam::Other) => {
                 Err(Problem::invalid(name, format!("{name} must be a text string.")))
             }
+        }
+    }
+
+    /// Like [`Self::text`], for a name that JSON clients may send as a number, such as that of a user.
+    ///
+    /// # Errors
+    /// 422 if it is neither, or too long.
+    pub fn text_or_number(&self, name: &str) -> Result<Option<&str>, Problem> {
+        match self.get(name) {
+            Some(RawParam::Number(number)) => Ok(Some(number)),
+            Some(RawParam::Text(_) | RawParam::Other) | None => self.text(name),
         }
     }
 

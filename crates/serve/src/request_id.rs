@@ -100,6 +100,11 @@ pub fn with_request_id<F: Future>(id: RequestId, work: F) -> impl Future<Output 
     CURRENT.scope(id, work)
 }
 
+/// Like [`with_request_id`], for work that does not wait.
+pub(crate) fn within(id: RequestId, work: impl FnOnce()) {
+    CURRENT.sync_scope(id, work);
+}
+
 /// Wraps a future that is about to be spawned, so that it keeps the current request id.
 pub fn carried<F: Future>(work: F) -> impl Future<Output = F::Output> {
     let id = current();

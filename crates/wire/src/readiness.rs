@@ -17,7 +17,7 @@ pub struct JournalDetail {
     pub actor: Option<String>,
     /// The last entry that it has of each actor's journal.
     pub heads: BTreeMap<String, u64>,
-    /// How many of its own entries each peer lacks.
+    /// How many of the entries that it writes each peer lacks.
     pub lag: Option<BTreeMap<String, u64>>,
     /// The frozen actors, each with the reason.
     pub frozen: BTreeMap<String, String>,
@@ -26,6 +26,17 @@ pub struct JournalDetail {
     /// Whether its shared database takes no writes.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub database_fails: bool,
+    /// The pushes that it has received in the last ten seconds.
+    pub recent_pushes: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub catch_up: Option<CatchUp>,
+}
+
+/// What a replica read from its peers after its start, before it served.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CatchUp {
+    pub entries: u64,
+    pub took_ms: u64,
 }
 
 impl JournalDetail {
@@ -45,6 +56,8 @@ pub struct CatalogDetail {
     pub handover: HandoverStatus,
     /// Number of titles in the shop.
     pub titles: Option<u64>,
+    /// The sales that it has made in the last ten seconds.
+    pub recent_sales: Option<u64>,
     /// The state of its search index, as text.
     pub search: String,
     /// Whether any book has a reduced price.

@@ -1,10 +1,12 @@
-//! `/desk/replicas`: all replicas with what they hold, and the progress of one that joins the shop.
+//! `/desk/replicas`: all replicas with what they hold, all events, and the progress of one that joins the shop.
 //!
 //! `replicas/change.rs` removes replicas and adds cart replicas to the layout.
 
 pub(crate) mod change;
+mod spread;
 
 use crate::System;
+use crate::event_list::EventList;
 use crate::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
 use actix_web::web::{Data, Path};
 use askama::Template;
@@ -13,9 +15,10 @@ use desk::access::{Administrator, AdministratorEvents, Desk};
 use desk::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
-use serve::Fleet;
+use serve::{Fleet, clock};
 use shop::system::census::ReplicaStatus;
 use shop::system::health::{MachineText, Replica, describe_machines, for_operators};
+use spread::Spread;
 use text::{Link, Texts};
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::visitor;
@@ -35,6 +38,8 @@ struct ReplicasPage {
     wrong: Option<String>,
     /// Units that no catalog can sell; `None` if no catalog answers.
     stranded: Option<Vec<Stranded>>,
+    events: EventList,
+    spread: Spread,
 }
 
 struct TierSeen {
@@ -76,7 +81,7 @@ struct ReplicasQuery {
 }
 
 /// Returns the replicas of a tier, as this frontend sees them.
-fn fleet(system: &System, tier: Tier) -> Fleet {
+pub(crate) fn fleet(system: &System, tier: Tier) -> Fleet {
     match tier {
         Tier::Catalog => system.clients.catalogs.fleet().clone(),
         Tier::Order => system.clients.orders.fleet().clone(),
@@ -85,7 +90,7 @@ fn fleet(system: &System, tier: Tier) -> Fleet {
 }
 
 /// Returns the heading of a tier's replicas.
-pub(super) const fn tier_name(texts: Texts, tier: Tier) -> &'static str {
+const fn tier_name(texts: Texts, tier: Tier) -> &'static str {
     match tier {
         Tier::Catalog => texts.desk_system().catalogs(),
         Tier::Order => texts.desk_system().order_replicas(),
@@ -116,20 +121,42 @@ fn describe(texts: Texts, status: &ReplicaStatus, tier: &[ReplicaStatus]) -> Rep
     replica
 }
 
+/// Adds each replica's share of all reads or purchases to its facts, once there are any.
+fn add_shares(texts: Texts, system: &System, tier: Tier, replicas: &mut [Replica]) {
+    let (served, describe): (_, fn(Texts, u64, String) -> String) = match tier {
+        Tier::Catalog => (system.clients.catalogs.reads_served(), |texts, percent, count| {
+            texts.desk_system().read_share(percent, count)
+        }),
+        Tier::Order => (system.clients.orders.purchases_served(), |texts, percent, count| {
+            texts.desk_system().purchase_share(percent, count)
+        }),
+        Tier::Cart | Tier::Frontend => return,
+    };
+    let total: u64 = served.values().map(|count| count.total).sum();
+    for replica in replicas {
+        let count = served.get(&replica.name).map_or(0, |count| count.total);
+        if let Some(percent) = (count * 100 + total / 2).checked_div(total) {
+            replica.facts.insert(0, describe(texts, percent, texts.number(count)));
+        }
+    }
+}
+
 pub(crate) async fn list(Administrator(desk): Administrator, system: Data<System>) -> PageResult {
     let texts = desk.texts;
     let mut tiers = Vec::new();
     for tier in TIERS {
         let statuses = load_statuses(&system, tier).await;
-        tiers.push(TierSeen {
-            name: tier_name(texts, tier),
-            replicas: statuses.iter().map(|status| describe(texts, status, &statuses)).collect(),
-            next: next_name(tier, &statuses),
-        });
+        let mut replicas: Vec<Replica> = statuses.iter().map(|status| describe(texts, status, &statuses)).collect();
+        add_shares(texts, &system, tier, &mut replicas);
+        tiers.push(TierSeen { name: tier_name(texts, tier), replicas, next: next_name(tier, &statuses) });
     }
     let written = system.shop.system.census.written().await;
     let members = written.as_deref().unwrap_or_default();
+    let catalogs: Vec<String> =
+        fleet(&system, Tier::Catalog).members().iter().map(|member| member.name.to_string()).collect();
     let page = ReplicasPage {
+        events: EventList::new(texts, desk.settings().zone(), &system.look_for_events()),
+        spread: Spread::from_trails(texts, &system.trails.latest(), &catalogs, clock::now_ms()),
         frame: desk.frame(Section::System, texts.desk().replicas()),
         tiers,
         machines: describe_machines(texts, members, |_, ip| ip.to_string()),

@@ -1,14 +1,14 @@
 //! The routes of the System pages.
 
-use crate::{alarms, picture, replicas};
+use crate::{alarms, overview, replicas};
 use desk::endpoint::page_at;
 use serve::endpoint::Endpoint;
 
 /// Returns the routes. They need [`shop::Shop`], [`operations::Operations`] and [`System`](crate::System) as application data.
 pub fn endpoints() -> Vec<Endpoint> {
     let endpoints = [
-        page_at("/desk").read(picture::show),
-        page_at("/desk/events").get(picture::events),
+        page_at("/desk").read(overview::show),
+        page_at("/desk/events").get(overview::events),
         page_at("/desk/alarms").read(alarms::show).post(alarms::send_test).example("token=x"),
         page_at("/desk/alarms/clock").post(alarms::confirm_clock).example("token=x&from_ms=0&to_ms=1"),
         page_at("/desk/replicas").read(replicas::list),

@@ -151,6 +151,7 @@ mod tests {
             member,
             state: State::Ready,
             since_ms: 0,
+            uptime_ms: None,
             detail,
             disk: None,
             certificate: None,

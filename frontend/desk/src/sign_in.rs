@@ -121,6 +121,13 @@ pub fn enter(shop: &Shop, request: &HttpRequest, session: &OperatorSession, next
     visitor::with_cookie(see_other(next), &shop.people.staff.gate.seal(session, visitor::is_https(request)))
 }
 
+/// Signs in with the operators' token and goes to `next`, or to the sign-in page if the token is wrong.
+pub fn enter_with_token(shop: &Shop, request: &HttpRequest, name: &str, token: &str, next: &str) -> HttpResponse {
+    let (who, from) = (name.parse().unwrap_or_default(), visitor::address(request));
+    let session = shop.people.staff.gate.sign_in(token, who, from, Uuid::new_v4(), clock::now_ms(), clock::steady_ms());
+    session.map_or_else(|_| see_other(PATH), |session| enter(shop, request, &session, next))
+}
+
 fn render(request: &HttpRequest, status: StatusCode, name: &str, next: &str, error: FormError) -> HttpResponse {
     let frame = plain_frame(request, visitor::texts(request).layout().sign_in());
     private_page(status, &SignInPage { frame, name, next, error })

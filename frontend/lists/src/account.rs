@@ -59,7 +59,12 @@ impl Lists {
     pub async fn wish_list_of_account(&self, account: Uuid) -> Result<Option<Uuid>, ListError> {
         let Some(mut object) = self.objects.read(&key(account)).await? else { return Ok(None) };
         let map = &*counters(&mut object)?;
-        Ok(account_lists(map).into_iter().find(|list| map.field(&list.to_string(), WISH_LIST).is_some()))
+        for list in account_lists(map) {
+            if map.field(&list.to_string(), WISH_LIST).is_some() && !self.is_deleted(list).await {
+                return Ok(Some(list));
+            }
+        }
+        Ok(None)
     }
 
     /// Adds a list to an account as its wish list, if the account has room for it.
@@ -80,7 +85,10 @@ impl Lists {
     pub async fn forget_account(&self, account: Uuid, empties_lists: bool) -> Result<(), ListError> {
         if empties_lists {
             for list in self.of_account(account).await? {
-                self.objects.clear(&super::key(list)).await?;
+                // Emptying a deleted list would remove its mark.
+                if !self.is_deleted(list).await {
+                    self.objects.clear(&super::key(list)).await?;
+                }
             }
         }
         Ok(self.objects.clear(&key(account)).await?)

@@ -14,7 +14,7 @@ use crdt::{Content, Context, CounterMap, Gap, Object};
 use domain::{Problem, ProblemKind, Quantity};
 use edit::{Edit, ListEditError};
 use presence::Presence;
-use public_api::v1::{LIST_LIMITS, List, ListPut, ListSync, ListSynced, ListWritten};
+use public_api::v1::{LIST_LIMITS, List, ListDeleted, ListPut, ListSync, ListSynced, ListWritten};
 use serve::clock;
 use session::contexts::{Contexts, ForeignContext};
 use session::rate_limiter::RateLimited;
@@ -88,6 +88,18 @@ pub struct Lists {
     pub links: Links,
 }
 
+/// The item that marks a deleted list. Without it, a browser that still has a copy would create the list again.
+const DELETED: &str = "@deleted";
+
+fn is_deleted(object: &Object) -> bool {
+    matches!(object, Object::Counters(map) if map.count(DELETED) > 0)
+}
+
+/// Returns the map of a list for a change.
+fn map_unless_deleted(object: &mut Object) -> Result<&mut CounterMap, ListError> {
+    if is_deleted(object) { Err(ListError::Unknown) } else { Ok(counters(object)?) }
+}
+
 fn key(id: Uuid) -> Key {
     // A kind and 36 visible characters always form a valid key.
     Key::from_parts("list", id).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
@@ -109,22 +121,47 @@ impl Lists {
         self.put(id, &ListPut { context: None, object: empty_map().content() }, limit_new_objects).await
     }
 
+    /// Returns `None` if no replica that answers has the list.
+    async fn read(&self, id: Uuid) -> Result<Option<Object>, ListError> {
+        let object = self.objects.read(&key(id)).await?;
+        if object.as_ref().is_some_and(is_deleted) { Err(ListError::Unknown) } else { Ok(object) }
+    }
+
+    /// Whether this list is known to be deleted.
+    pub async fn is_deleted(&self, id: Uuid) -> bool {
+        self.read(id).await == Err(ListError::Unknown)
+    }
+
+    /// Removes all lines of a list, and makes its id unusable. Deleting it again succeeds.
+    pub async fn delete(&self, id: Uuid) -> Result<ListDeleted, ListError> {
+        let edit = |object: &mut Object, Author { actor, stamp }: Author| {
+            let map = counters(object)?;
+            if map.version().is_empty() {
+                return Err(ListError::Unknown);
+            }
+            map.put(actor, &map.context(), &crdt::Lines::new(), stamp).map_err(ListEditError::from)?;
+            map.add(actor, DELETED, 1).map_err(ListEditError::from)?;
+            Ok(())
+        };
+        Ok(ListDeleted { id, acks: self.objects.change(&key(id), empty_map, edit).await?.acks })
+    }
+
     /// Returns the list in its current state.
     pub async fn show(&self, id: Uuid) -> Result<List, ListError> {
-        let object = self.objects.read(&key(id)).await?.ok_or(ListError::Unknown)?;
+        let object = self.read(id).await?.ok_or(ListError::Unknown)?;
         Ok(List { object: object.content(), context: self.contexts.seal(&key(id), &object.context()) })
     }
 
     /// Returns the list's state, from which a [`Sheet`] is read.
     pub async fn state(&self, id: Uuid) -> Result<CounterMap, ListError> {
-        let mut object = self.objects.read(&key(id)).await?.ok_or(ListError::Unknown)?;
+        let mut object = self.read(id).await?.ok_or(ListError::Unknown)?;
         Ok(std::mem::take(counters(&mut object)?))
     }
 
     /// Applies these edits in order: all or none.
     pub async fn edit(&self, id: Uuid, edits: &[Edit]) -> Result<(), ListError> {
         let make = |object: &mut Object, author: Author| {
-            let map = counters(object)?;
+            let map = map_unless_deleted(object)?;
             // Creating a list writes to it, so a list without writes does not exist.
             if map.version().is_empty() {
                 return Err(ListError::Unknown);
@@ -154,7 +191,7 @@ impl Lists {
             None => Context::default(),
         };
         let edit = |object: &mut Object, author: Author| {
-            if counters(object)?.version().is_empty() {
+            if map_unless_deleted(object)?.version().is_empty() {
                 limit_new_objects()?;
             }
             object
@@ -176,7 +213,7 @@ impl Lists {
         limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
     ) -> Result<ListSynced, ListError> {
         sync::check(request, clock::now_ms())?;
-        let there = self.objects.read(&key(id)).await?;
+        let there = self.read(id).await?;
         let there = there.or_else(|| sync::begins(request).then(empty_map)).ok_or(ListError::Unknown)?;
         let (mut object, taken, acks) = match &request.delta {
             None => (there, true, 0),

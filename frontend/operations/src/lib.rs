@@ -18,6 +18,7 @@ use cluster::{Member, ShopMark};
 use frontends::Frontends;
 use offsite_copy::OffsiteCopy;
 use order_webhook::OrderWebhook;
+pub use order_webhook::describe_webhooks;
 use serve::endpoint::Endpoint;
 use serve::{Caller, Readiness, task};
 use shop::Shop;
@@ -34,7 +35,7 @@ pub struct Operations {
     pub covers: CoverFetcher,
     order_webhook: Arc<OrderWebhook>,
     config: Config,
-    frontends: Frontends,
+    pub frontends: Frontends,
     shop: Arc<Shop>,
 }
 

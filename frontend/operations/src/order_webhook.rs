@@ -1,14 +1,17 @@
-//! Sends `order.changed` to `webhook_url`, at least once for each order's last change.
+//! Sends `order.changed` to `webhook_url`, at least once for each order's last change, and `shop.restored` after a restore.
 //!
 //! The first frontend follows the changes of orders with a cursor, and stores the cursor only when the receiver has taken all
 //! messages before it. So a failure or a crash repeats messages, but loses none, and there is no queue. Selling knows nothing of this.
 
 mod message;
+mod openapi;
+
+pub use openapi::webhooks as describe_webhooks;
 
 use crate::Config;
 use crate::alarms::webhook::{CallFailure, Webhooks};
 use crate::frontends::Frontends;
-use cluster::WebhookSettings;
+use cluster::{Restore, WebhookSettings};
 use domain::{MINUTE_MS, Problem};
 use message::Message;
 use order_rules::tasks::last_activity_ms;
@@ -16,6 +19,7 @@ use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
 use serve::clock;
 use shop::Shop;
 use shop::order_reader::webhook_cursor::WebhookPosition;
+use shop::system::restore_notice::RestoreNotice;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -124,6 +128,13 @@ impl OrderWebhook {
             Some(position) => position.clone(),
             None => sender.position.insert(self.load_position().await?).clone(),
         };
+        if let Some(restore) = self.restore().filter(|restore| position.restore_ms != Some(restore.at_ms)) {
+            self.send(&sender.settings, &Message::from_restore(restore)).await?;
+            self.failure.send_replace(None);
+            let next = WebhookPosition { restore_ms: Some(restore.at_ms), ..position };
+            self.shop.webhook_cursor.store(sender.position.insert(next)).await?;
+            return Ok(true);
+        }
         let changes = self.shop.order_reader.changed_since(&position.cursor, BATCH).await?;
         for listed in &changes.orders {
             let message = Message::new(&listed.order);
@@ -138,6 +149,7 @@ impl OrderWebhook {
         let next = WebhookPosition {
             cursor: changes.cursor,
             skip_before_ms: position.skip_before_ms.filter(|_| changes.has_more),
+            restore_ms: position.restore_ms,
         };
         if next != position {
             sender.delivered.clear();
@@ -145,6 +157,11 @@ impl OrderWebhook {
             self.shop.webhook_cursor.store(sender.position.insert(next)).await?;
         }
         Ok(changes.has_more)
+    }
+
+    /// Returns the last restore, unless it is so long ago that a new receiver need not hear of it.
+    fn restore(&self) -> Option<Restore> {
+        self.shop.system.restore.as_ref().filter(|notice| notice.is_recent()).map(RestoreNotice::restore)
     }
 
     async fn load_position(&self) -> Result<WebhookPosition, Problem> {

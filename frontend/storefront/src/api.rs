@@ -117,7 +117,12 @@ fn classic_endpoints() -> Vec<Endpoint> {
             .post(users::create)
             .described(by_title::create_user)
             .example(r#"{"email":"new@example.org"}"#),
-        classic("/user").read(users::show).described(by_title::user),
+        classic("/user")
+            .read(users::show)
+            .described(by_title::user)
+            .post(users::store)
+            .described(by_title::store_user)
+            .example(r#"{"email":"nobody@example.org","cart":{"No such book":1}}"#),
         classic("/userslist").read(users::list).operator().described(by_title::users_list),
         at("/api/openapi.json").read(openapi::document).described(openapi::v1::document),
     ]

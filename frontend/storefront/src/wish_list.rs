@@ -23,7 +23,7 @@ const LIFETIME: Duration = Duration::days(400);
 pub(crate) async fn find(shop: &Shop, request: &HttpRequest) -> Result<Option<Uuid>, ListError> {
     match own_lists::member(shop, request).await? {
         Some(member) => shop.buying.lists.wish_list_of_account(member.account).await,
-        None => Ok(of_guest(shop, request)),
+        None => Ok(of_guest(shop, request).await),
     }
 }
 
@@ -46,7 +46,7 @@ pub(crate) async fn remember(
 /// Brings a guest's saved books into the account to which they have just signed in. If that fails, the guest's list is still
 /// among their lists.
 pub(crate) async fn join(shop: &Shop, request: &HttpRequest, member: &Member) {
-    let Some(list) = of_guest(shop, request) else { return };
+    let Some(list) = of_guest(shop, request).await else { return };
     if let Err(error) = adopt(shop, member, list).await {
         tracing::warn!(%error, "a guest's wish list was not merged into the account's");
     }
@@ -76,9 +76,11 @@ fn copy(SheetLine { item, count, title, note, by }: SheetLine) -> Vec<Edit> {
     edits
 }
 
-fn of_guest(shop: &Shop, request: &HttpRequest) -> Option<Uuid> {
+async fn of_guest(shop: &Shop, request: &HttpRequest) -> Option<Uuid> {
     let cookie = request.cookie(COOKIE)?;
-    own_lists::in_cookie(shop, request).lists().iter().copied().find(|list| mark(*list) == cookie.value())
+    let list =
+        own_lists::in_cookie(shop, request).lists().iter().copied().find(|list| mark(*list) == cookie.value())?;
+    (!shop.buying.lists.is_deleted(list).await).then_some(list)
 }
 
 fn mark(list: Uuid) -> String {

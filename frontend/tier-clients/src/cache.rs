@@ -267,7 +267,12 @@ impl Cache {
 
     /// Returns the statistics of the cache.
     pub fn tally(&self) -> Tally {
-        Tally { items: self.books.entry_count(), hits: self.hits.total(), misses: self.misses.total() }
+        Tally { items: self.books.entry_count(), hits: self.hits.read().total, misses: self.misses.read().total }
+    }
+
+    /// Returns the hits and the misses of the last ten seconds.
+    pub fn recent_hits_and_misses(&self) -> (u64, u64) {
+        (self.hits.read().recent, self.misses.read().recent)
     }
 }
 

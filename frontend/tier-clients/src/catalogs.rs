@@ -95,7 +95,7 @@ impl Catalogs {
     }
 
     /// Returns how many reads each catalog has served.
-    pub fn reads_served(&self) -> BTreeMap<String, u64> {
+    pub fn reads_served(&self) -> BTreeMap<String, serve::recent::Count> {
         self.replicas.served()
     }
 

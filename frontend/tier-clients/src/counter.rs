@@ -1,23 +1,23 @@
 //! A counter that the shop's own pages and Prometheus read.
 
-use std::sync::atomic::{AtomicU64, Ordering};
+use serve::recent::{Count, RecentCounter};
 
 pub(crate) struct Counter {
-    total: AtomicU64,
+    own: RecentCounter,
     metric: metrics::Counter,
 }
 
 impl Counter {
     pub(crate) fn new(metric: metrics::Counter) -> Self {
-        Self { total: AtomicU64::new(0), metric }
+        Self { own: RecentCounter::default(), metric }
     }
 
     pub(crate) fn increment(&self) {
-        self.total.fetch_add(1, Ordering::Relaxed);
+        self.own.increment();
         self.metric.increment(1);
     }
 
-    pub(crate) fn total(&self) -> u64 {
-        self.total.load(Ordering::Relaxed)
+    pub(crate) fn read(&self) -> Count {
+        self.own.read()
     }
 }

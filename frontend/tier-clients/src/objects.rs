@@ -22,6 +22,7 @@ use replicas::Fanout;
 use requests::{read_and_repair, write_and_hint};
 use serve::request_id::carried;
 use serve::{Fleet, KeyedLock, clock};
+use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -29,7 +30,7 @@ use tokio::sync::{oneshot, watch};
 use wire::cart::{Key, Merge};
 
 pub use listing::{Listing, Page};
-pub use replicas::Replicas;
+pub use replicas::{CartWork, QuorumSize, Replicas};
 
 /// Maximum age of a state that is read, changed and written back. A process that was paused for longer might bring back edits
 /// that all replicas have removed and forgotten.
@@ -181,6 +182,15 @@ impl Objects {
     /// Returns the cart replicas and their states; empty if the shop has none.
     pub fn fleet(&self) -> Fleet {
         self.replicas.fleet()
+    }
+
+    /// Returns what each replica has done for this frontend, by name.
+    pub fn work(&self) -> BTreeMap<String, CartWork> {
+        self.replicas.work()
+    }
+
+    pub fn quorum_size(&self) -> QuorumSize {
+        self.replicas.quorum_size()
     }
 
     /// Whether the latest known layout names this cart replica.

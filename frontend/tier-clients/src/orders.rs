@@ -36,8 +36,11 @@ use order_rules::{PurchaseRequests, Unanswered};
 use placement::home;
 use refusals::RecentRefusals;
 use serve::fleet::abandon_when;
+use serve::purchase_log::TARGET;
+use serve::recent::Count;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, expiry};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use turns::PurchaseTurns;
 use wire::paths;
@@ -53,6 +56,8 @@ const UNCERTAIN_RETRY_WINDOW: Duration = Duration::from_millis(2_500);
 const UNCERTAIN_RETRY_DELAY: Duration = Duration::from_millis(50);
 /// Maximum wait for a read if no replica is ready: a restarted one is noticed within this time.
 const READY_TIMEOUT: Duration = Duration::from_millis(400);
+/// The purchases whose replicas the desk shows.
+const KEPT_TURNS: usize = 6;
 
 /// Why an order can't be shown.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -87,6 +92,7 @@ pub struct Orders {
     /// The events that are recorded in batches, for each replica.
     event_queues: BTreeMap<ReplicaName, BatchQueue<(OrderId, EventRequest), bool>>,
     turns: PurchaseTurns,
+    last_turns: Mutex<VecDeque<ReplicaName>>,
     refusals: RecentRefusals,
     unanswered: Unanswered<ReplicaName>,
     started: Instant,
@@ -107,6 +113,7 @@ impl Orders {
             replicas: Replicas::watch(Tier::Order, caller, members, paths::BUY, timeouts::PURCHASE, metric),
             event_queues,
             turns: PurchaseTurns::default(),
+            last_turns: Mutex::default(),
             refusals: RecentRefusals::default(),
             unanswered: Unanswered::default(),
             started: Instant::now(),
@@ -123,8 +130,22 @@ impl Orders {
     }
 
     /// Returns how many purchases each order replica has answered, with an order or a refusal.
-    pub fn purchases_served(&self) -> BTreeMap<String, u64> {
+    pub fn purchases_served(&self) -> BTreeMap<String, Count> {
         self.replicas.served()
+    }
+
+    /// Returns the replicas that have answered the last few purchases, the latest at the end.
+    pub fn last_turns(&self) -> Vec<ReplicaName> {
+        self.last_turns.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
+    }
+
+    fn count_purchase(&self, replica: &ReplicaName) {
+        self.replicas.count_served(replica);
+        let mut turns = self.last_turns.lock().unwrap_or_else(PoisonError::into_inner);
+        if turns.len() == KEPT_TURNS {
+            turns.pop_front();
+        }
+        turns.push_back(replica.clone());
     }
 
     /// Places an order, or returns the existing order if the purchase is a repeat.
@@ -271,6 +292,7 @@ impl Orders {
         // sold the order.
         let purchase = Purchase { repeated: requests.is_silent(&member.name), ..purchase.clone() };
         requests.record_request(member.name.clone());
+        tracing::debug!(target: TARGET, to = %member.name, "sends the purchase to an order replica");
         let give_up = |patience| self.replicas.until_passed_over(member, patience, alternatives);
         let answer = match pace {
             Pace::Quick => self.replicas.ask_until(member, purchase, give_up(Patience::QuickPurchase)).await,
@@ -284,7 +306,7 @@ impl Orders {
                 self.replicas.answered(&member.name);
                 // After `NeedsPatience`, the same replica gets the purchase again. Don't count it twice.
                 if !matches!((outcome, pace), (Err(Refused::NeedsPatience { .. }), Pace::Quick)) {
-                    self.replicas.count_served(&member.name);
+                    self.count_purchase(&member.name);
                 }
                 self.refusals.note(&member.name, outcome, Instant::now());
                 requests.answered(outcome);

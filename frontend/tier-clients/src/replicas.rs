@@ -8,6 +8,7 @@ use cluster::{Member, ReplicaName, Tier};
 use domain::timeouts::Patience;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serve::recent::Count;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, RetryBudget, clock};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -132,9 +133,9 @@ where
         }
     }
 
-    /// Returns how many reads or purchases each replica has served since this frontend started.
-    pub fn served(&self) -> BTreeMap<String, u64> {
-        self.served.iter().map(|(name, counter)| (name.to_string(), counter.total())).collect()
+    /// Returns how many reads or purchases each replica has served for this frontend.
+    pub fn served(&self) -> BTreeMap<String, Count> {
+        self.served.iter().map(|(name, counter)| (name.to_string(), counter.read())).collect()
     }
 
     /// Counts a request that is sent for the first time. It earns a part of a retry.

@@ -64,7 +64,7 @@ const FILES: &[(&str, &str, &[u8])] = &[
         STYLE,
         desk_sheet!(
             "base", "frame", "today", "lists", "order", "counter", "supply", "books", "settings", "brand", "pages",
-            "access", "system"
+            "access", "system", "overview"
         ),
     ),
     ("document.css", STYLE, include_bytes!("../../static/document.css")),

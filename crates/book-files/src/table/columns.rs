@@ -262,7 +262,9 @@ impl Mapping {
                 self.change_columns(&mut columns, header)?;
                 columns.checked(header).map_err(|error| Message::AsExport(system.name.into(), Box::new(error)))
             }
-            None if self.names.is_empty() => by_usual_names(header, availability)?.with_last(header).checked(header),
+            None if self.names.is_empty() => {
+                by_usual_names(&without_classic_names(header), availability)?.with_last(header).checked(header)
+            }
             None => {
                 let mut columns = self.mapped(header)?;
                 // Without the column, every title would count as available.
@@ -343,6 +345,20 @@ fn last_columns(header: &[String]) -> Vec<(&'static str, usize)> {
 
 fn same(one: &str, other: &str) -> bool {
     one.trim().to_lowercase() == other.trim().to_lowercase()
+}
+
+/// Gives the fields of the classic API our names. In any other file, `cost` is what the shop has paid.
+fn without_classic_names(header: &[String]) -> Vec<String> {
+    const RENAMED: [(&str, &str); 2] = [("cost", "price"), ("count", "units")];
+    let has = |field: &str| header.iter().any(|name| same(name, field));
+    let is_taken = |ours: &str| header.iter().any(|name| usual(name).is_some_and(|(column, _)| column == ours));
+    let is_classic = ["id", "title", "topic"].into_iter().all(has)
+        && RENAMED.iter().all(|(field, ours)| has(field) && !is_taken(ours));
+    let rename = |name: &String| match RENAMED.iter().find(|(field, _)| is_classic && same(name, field)) {
+        Some((_, ours)) => (*ours).to_owned(),
+        None => name.clone(),
+    };
+    header.iter().map(rename).collect()
 }
 
 /// Finds the columns without a mapping. Unknown ones are ignored, unless the file would lack a field without them.

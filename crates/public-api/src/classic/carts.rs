@@ -73,6 +73,19 @@ pub struct AddToCart {
     pub cart: BTreeMap<String, Quantity>,
 }
 
+/// A request to create a user, or to store a user's cart.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StoreUser {
+    pub email: Email,
+    /// The quantity of each title.
+    #[serde(default, deserialize_with = "crate::whole::some_quantities")]
+    pub cart: Option<BTreeMap<String, Quantity>>,
+    /// The version of the cart that was read.
+    #[serde(default, alias = "version")]
+    pub context: Option<String>,
+}
+
 /// All titles, or a page of them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]

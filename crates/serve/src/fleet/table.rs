@@ -44,6 +44,8 @@ pub struct Seen {
     pub state: State,
     /// The start of this state, in Unix milliseconds.
     pub since_ms: u64,
+    /// The time since its process started in its last `/readyz`, in milliseconds.
+    pub uptime_ms: Option<u64>,
     /// The `detail` of its last `/readyz`; `{}` before that.
     pub detail: Value,
     /// The space for its data in its last `/readyz`.
@@ -77,6 +79,7 @@ pub(super) enum Finding {
 
 /// What a member reports about itself.
 pub(super) struct Report {
+    uptime_ms: Option<u64>,
     detail: Value,
     disk: Option<DiskStatus>,
     certificate: Option<CertificateStatus>,
@@ -85,23 +88,24 @@ pub(super) struct Report {
 
 impl Default for Report {
     fn default() -> Self {
-        Self { detail: json!({}), disk: None, certificate: None, clock_jump: None }
+        Self { uptime_ms: None, detail: json!({}), disk: None, certificate: None, clock_jump: None }
     }
 }
 
 impl From<Ready> for Report {
-    fn from(Ready { detail, disk, certificate, clock_jump, .. }: Ready) -> Self {
-        Self { detail, disk, certificate, clock_jump }
+    fn from(Ready { detail, disk, certificate, clock_jump, uptime_ms, .. }: Ready) -> Self {
+        Self { uptime_ms: Some(uptime_ms), detail, disk, certificate, clock_jump }
     }
 }
 
 impl Seen {
     pub(super) fn unknown(member: &Member, now_ms: u64) -> Self {
-        let Report { detail, disk, certificate, clock_jump } = Report::default();
+        let Report { uptime_ms, detail, disk, certificate, clock_jump } = Report::default();
         Self {
             member: member.clone(),
             state: State::Unknown,
             since_ms: now_ms,
+            uptime_ms,
             detail,
             disk,
             certificate,
@@ -111,6 +115,11 @@ impl Seen {
     }
 
     fn store(&mut self, report: Report) {
+        if report.uptime_ms < self.uptime_ms {
+            // It has restarted between two probes.
+            crate::idle::wake();
+        }
+        self.uptime_ms = report.uptime_ms;
         self.detail = report.detail;
         self.disk = report.disk;
         self.certificate = report.certificate;

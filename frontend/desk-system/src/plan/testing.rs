@@ -29,6 +29,7 @@ pub(super) fn written(names: &[&str]) -> Vec<Member> {
 /// Creates a ready replica that reports `detail`.
 pub(super) fn status(name: &str, detail: Value) -> ReplicaStatus {
     let seen = Seen {
+        uptime_ms: None,
         member: member(name, 8011),
         state: State::Ready,
         since_ms: 0,

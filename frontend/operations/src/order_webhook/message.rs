@@ -1,8 +1,9 @@
-//! The message `order.changed`, and its signature by the Standard Webhooks specification (<https://www.standardwebhooks.com>).
+//! The messages `order.changed` and `shop.restored`, and their signature by the Standard Webhooks specification (<https://www.standardwebhooks.com>).
 //!
-//! It names no person, and lacks the order's secret id. A receiver that needs more asks the API, with a token. This module does no I/O.
+//! They name no person, and lack the order's secret id. A receiver that needs more asks the API, with a token. This module does no I/O.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use cluster::Restore;
 use domain::order::Order;
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use order_rules::listing::{HandoverFilter, PaymentFilter};
@@ -17,22 +18,32 @@ pub(super) struct Message {
     pub(super) body: String,
 }
 
+fn timestamp(ms: u64) -> String {
+    humantime::format_rfc3339_millis(UNIX_EPOCH + Duration::from_millis(ms.min(domain::range::LAST_MS))).to_string()
+}
+
 impl Message {
     pub(super) fn new(order: &Order) -> Self {
-        let changed = UNIX_EPOCH + Duration::from_millis(last_activity_ms(order).min(domain::range::LAST_MS));
         let body = json!({
             "type": "order.changed",
-            "timestamp": humantime::format_rfc3339_millis(changed).to_string(),
+            "timestamp": timestamp(last_activity_ms(order)),
             "data": {
                 "number": order.number,
                 "short_number": order.number.short(),
                 "fulfilment": order.fulfilment(),
                 "handover": HandoverFilter::from_order(order),
                 "payment": PaymentFilter::from_order(order),
+                "is_test": order.has_test_payment(),
             },
         });
         let hash = blake3::hash(json!(order).to_string().as_bytes()).to_hex();
         Self { id: format!("msg_{}", &hash[..32]), body: body.to_string() }
+    }
+
+    /// Says that the shop has lost what happened between the two times of a restore.
+    pub(super) fn from_restore(Restore { at_ms, backup_ms }: Restore) -> Self {
+        let body = json!({"type": "shop.restored", "timestamp": timestamp(at_ms), "data": {"restored_to": timestamp(backup_ms)}});
+        Self { id: format!("msg_restore_{at_ms}"), body: body.to_string() }
     }
 
     /// The headers of an attempt at this time, in Unix seconds.

@@ -19,6 +19,7 @@ mod purchase;
 mod refill;
 mod snapshot;
 
+pub use by_title::{LineChange, read_version};
 pub use checkout::{CartPurchase, CheckoutError, basket_problem};
 pub use merge::{CartMerge, MergedTitle};
 pub use refill::Refill;
@@ -338,9 +339,13 @@ impl Carts {
 
 /// Adds units of a book to a cart, with the book's category and the price that the customer saw.
 fn put_in(cart: &mut CounterMap, author: Author, book: &ItemState, quantity: Quantity) -> Result<(), CartError> {
+    put_units_in(cart, author, book, quantity.units().into())
+}
+
+fn put_units_in(cart: &mut CounterMap, author: Author, book: &ItemState, units: i64) -> Result<(), CartError> {
     let (name, category) = (book.id.to_string(), &book.topic.value);
-    check_limits(cart, &name, quantity.units().into())?;
-    cart.add(author.actor, &name, quantity.units().into())?;
+    check_limits(cart, &name, units)?;
+    cart.add(author.actor, &name, units)?;
     if cart.field(&name, CATEGORY) != Some(category.as_str()) {
         cart.set(author.actor, &name, CATEGORY, category, author.stamp)?;
     }

@@ -38,12 +38,13 @@ use futures::future::join_all;
 use order_rules::events::EventRequest;
 use pricing::QuoteLine;
 use serve::clock;
+use serve::purchase_log;
+use serve::recent::RecentCounter;
 use serve::request_id::{self, RequestId};
 use session::Seen;
 use session::rate_limiter::Address;
 use settings::{Recipient, SettingsStore};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 use tier_clients::orders::{OrderLookupError, Orders};
 use uuid::Uuid;
@@ -95,8 +96,27 @@ pub struct Checkout {
     shop: Uuid,
     /// The times of the shop's restores.
     pub(crate) restores: Vec<u64>,
-    /// The number of successful purchases.
-    purchases: AtomicU64,
+    pub purchases: PurchaseCounters,
+}
+
+/// How the purchases at this frontend have ended.
+#[derive(Default)]
+pub struct PurchaseCounters {
+    pub sold: RecentCounter,
+    /// Those that the shop could not decide. A book that is sold out is no failure.
+    pub failed: RecentCounter,
+}
+
+impl PurchaseCounters {
+    fn record(&self, outcome: &Result<Receipt, PurchaseError>) {
+        metrics::counter!("frontend_buys_total", "outcome" => outcome_name(outcome)).increment(1);
+        tracing::debug!(target: purchase_log::TARGET, outcome = outcome_name(outcome), "answers the buyer");
+        match outcome {
+            Ok(_) => self.sold.increment(),
+            Err(error) if domain::Problem::from(error).status >= 500 => self.failed.increment(),
+            Err(_) => (),
+        }
+    }
 }
 
 impl Checkout {
@@ -120,13 +140,8 @@ impl Checkout {
             limits: Arc::clone(limits),
             shop: domain::ids::shop_namespace(secrets.names.expose()),
             restores: secrets.restores.iter().map(|restore| restore.at_ms).collect(),
-            purchases: AtomicU64::new(0),
+            purchases: PurchaseCounters::default(),
         }
-    }
-
-    /// Returns the number of successful purchases since the process started.
-    pub fn purchase_count(&self) -> u64 {
-        self.purchases.load(Ordering::Relaxed)
     }
 
     /// Returns the namespace of the shop's order ids.
@@ -284,7 +299,7 @@ impl Checkout {
         // The time counts from the customer's request. Staff may record many counter sales with one request.
         let began = serve::expiry::arrival().filter(|_| !purchase.buyer.is_at_counter());
         let outcome = self.orders.buy(&purchase, began.unwrap_or(asked_at)).await;
-        metrics::counter!("frontend_buys_total", "outcome" => outcome_name(&outcome)).increment(1);
+        self.purchases.record(&outcome);
         if let Err(PurchaseError::Refused(Refused::Short { lines })) = &outcome {
             // The cache may still show these books as in stock, so fetch them again.
             for line in lines.iter().filter(|line| line.left.is_some()) {
@@ -292,7 +307,6 @@ impl Checkout {
             }
         }
         let receipt = outcome?;
-        self.purchases.fetch_add(1, Ordering::Relaxed);
         self.browse.absorb_sale(&receipt.items, asked_at);
         seen.remember_order(&receipt, clock::now_ms() / 1000);
         let receipt = Receipt { order: self.balances.follow(receipt.order).await, ..receipt };

@@ -12,6 +12,7 @@ use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
 use serve::stand_in::stand_in_for;
 use serve::{Fleet, Seen, State, clock};
+use std::collections::BTreeSet;
 use std::time::Instant;
 use text::Texts;
 use tier_clients::Clients;
@@ -113,10 +114,10 @@ impl ReplicaHealth {
     }
 }
 
-/// Returns the replicas of one tier by name, for operators: in English, with the reported reasons.
-pub fn replicas(texts: Texts, fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
-    let view = fleet.view();
-    view.iter().map(|seen| for_operators(texts, seen, &view, last)).collect()
+/// Describes each journal that one of these replicas has frozen, for operators.
+pub fn frozen_journals(texts: Texts, replicas: &[Seen]) -> BTreeSet<String> {
+    let details: Vec<JournalDetail> = replicas.iter().map(|seen| JournalDetail::from_json(&seen.detail)).collect();
+    details.iter().flat_map(frozen).map(|(journal, reason)| texts.desk_system().journal(journal, reason)).collect()
 }
 
 /// Returns one replica of a `tier`, for operators.
@@ -135,9 +136,8 @@ pub fn for_operators(texts: Texts, seen: &Seen, tier: &[Seen], last: Option<&Rep
         (State::Ready | State::Unknown, _) => {}
     }
     let layout = CartDetail::from_json(&seen.detail).layout;
-    let journals = JournalDetail::from_json(&seen.detail);
     replica.facts.extend(layout.map(|epoch| texts.desk_system().layout(epoch)));
-    replica.facts.extend(frozen(&journals).map(|(journal, reason)| texts.desk_system().journal(journal, reason)));
+    replica.facts.extend(frozen_journals(texts, std::slice::from_ref(seen)));
     replica
 }
 

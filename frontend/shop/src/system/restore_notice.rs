@@ -44,6 +44,10 @@ impl RestoreNotice {
         })
     }
 
+    pub const fn restore(&self) -> Restore {
+        self.restore
+    }
+
     /// Returns the moment from which orders may be missing, in Unix milliseconds. This notice replaces earlier ones that staff had not
     /// dismissed, so it covers their losses too.
     pub(crate) fn loss_start_ms(&self) -> u64 {

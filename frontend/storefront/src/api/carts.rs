@@ -6,7 +6,7 @@ use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::sale::Basket;
 use domain::{Problem, Quantity};
-use public_api::classic::carts::{AddToCart, CartLines, Done, Owners, User, UserState};
+use public_api::classic::carts::{AddToCart, CartLines, Done, Owners};
 use serde::Serialize;
 use serve::params::Params;
 use serve::{ClassicRefusal, Operator, input};
@@ -17,9 +17,9 @@ use std::sync::Arc;
 use web::headers::NOT_KEPT;
 use wire::cart::Key;
 
-/// Returns a required text parameter.
+/// Returns a required name.
 pub(super) fn needed<'p>(params: &'p Params, name: &str) -> Result<&'p str, ClassicRefusal> {
-    params.text(name)?.ok_or_else(|| ClassicRefusal(Problem::missing(name, format!("{name} is missing."))))
+    params.text_or_number(name)?.ok_or_else(|| ClassicRefusal(Problem::missing(name, format!("{name} is missing."))))
 }
 
 /// Reads the parameters of a request and rejects all except `names`.
@@ -38,7 +38,7 @@ fn ok(body: &impl Serialize) -> HttpResponse {
     private(StatusCode::OK, body)
 }
 
-fn refused(error: CartError) -> ClassicRefusal {
+pub(super) fn refused(error: CartError) -> ClassicRefusal {
     ClassicRefusal(error.into())
 }
 
@@ -129,9 +129,5 @@ pub(super) async fn add_to_cart(
     }
     whose.fills(&shop, &request)?;
     shop.buying.carts.add_all(&whose.owner, &additions).await.map_err(refused)?;
-    let by_title =
-        shop.buying.carts.by_title(&whose.owner, &whose.seen(), &shop.buying.contexts).await.map_err(refused)?;
-    let userid = whose.owner.as_str().to_owned();
-    let user = UserState { email, userid, cart: by_title.cart, context: by_title.context };
-    Ok(whose.answer(&shop, &request, ok(&User::found(200, user))))
+    Ok(super::users::show_cart(&shop, &request, email, &whose).await?)
 }

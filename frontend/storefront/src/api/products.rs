@@ -88,7 +88,7 @@ fn new_book(params: &Params, title: &str, units: i64, currency: &str) -> Result<
     Ok(NewBook {
         id,
         price,
-        topic: params.text("category")?.ok_or_else(|| missing("category"))?.to_owned(),
+        topic: params.text_or_number("category")?.ok_or_else(|| missing("category"))?.to_owned(),
         title: title.to_owned(),
         units: units.unsigned_abs(),
     })

@@ -3,19 +3,21 @@
 //! A user created here is an account without a password, so signing in to it is impossible. Its creator is signed in, and may
 //! set a password (`PUT /api/v1/session/password`). An e-mail address alone gives no access.
 
-use super::carts::{after, needed, private, read_params};
-use super::whose::{is_operator, whose};
+use super::carts::{after, needed, private, read_params, refused};
+use super::whose::{CartOwner, is_operator, whose};
 use crate::own_lists;
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::account::Email;
+use domain::sale::Basket;
 use domain::{Buyer, NotValid, Problem};
-use public_api::classic::carts::{ListedUser, User, UserState, Users};
+use public_api::classic::carts::{ListedUser, StoreUser, User, UserState, Users};
 use serve::params::Params;
-use serve::{ClassicRefusal, Operator, intent};
+use serve::{ClassicRefusal, Operator, input, intent};
 use session::Session;
 use shop::Shop;
+use shop::buying::cart::{LineChange, read_version};
 use std::collections::BTreeMap;
 use web::visitor;
 
@@ -31,23 +33,68 @@ pub(super) async fn create(
     body: Bytes,
 ) -> Result<HttpResponse, actix_web::Error> {
     let params = read_params(&request, &body, &["email"])?;
-    let (email, operator) = (email(&params)?, is_operator(&request).await?);
+    create_with_cart(&shop, &request, email(&params)?, &[]).await
+}
+
+/// Creates a user, or stores the changes that the client has made to the cart that it read.
+pub(super) async fn store(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    given: input::Json<StoreUser>,
+) -> Result<HttpResponse, actix_web::Error> {
+    let StoreUser { email, cart, context } = given.into_inner();
+    let carts = &shop.buying.carts;
+    let cart = match (cart, &context) {
+        (Some(cart), _) if cart.len() <= Basket::MAX_LINES => cart,
+        (Some(_), _) => {
+            return Err(ClassicRefusal(Problem::invalid(
+                "cart",
+                format!("cart: at most {} titles.", Basket::MAX_LINES),
+            ))
+            .into());
+        }
+        (None, Some(_)) => return Err(ClassicRefusal(Problem::missing("cart", "cart is missing.")).into()),
+        (None, None) => return create_with_cart(&shop, &request, email, &[]).await,
+    };
+    let Some(context) = context.filter(|context| !context.is_empty()) else {
+        let changes = carts.changes(&[], &cart, &session::Seen::default()).await.map_err(refused)?;
+        return create_with_cart(&shop, &request, email, &changes).await;
+    };
+    let whose = whose(&shop, &request, email.as_str()).await?;
+    let read = read_version(&whose.owner, &context, &shop.buying.contexts).map_err(ClassicRefusal)?;
+    let changes = carts.changes(&read, &cart, &whose.seen()).await.map_err(refused)?;
+    whose.fills(&shop, &request)?;
+    carts.apply(&whose.owner, &changes).await.map_err(refused)?;
+    Ok(show_cart(&shop, &request, email, &whose).await?)
+}
+
+async fn create_with_cart(
+    shop: &Shop,
+    request: &HttpRequest,
+    email: Email,
+    cart: &[LineChange],
+) -> Result<HttpResponse, actix_web::Error> {
+    let operator = is_operator(request).await?;
     if !operator {
-        intent::reject_cross_site(&request).map_err(ClassicRefusal)?;
-        visitor::limit_new_objects(&request, &shop).map_err(|error| ClassicRefusal(error.into()))?;
+        intent::reject_cross_site(request).map_err(ClassicRefusal)?;
+        visitor::limit_new_objects(request, shop).map_err(|error| ClassicRefusal(error.into()))?;
     }
     let member = shop.people.accounts.sign_up(email.clone(), None).await.map_err(ClassicRefusal::from)?;
-    let session = match visitor::session(&request, &shop.people.signer).filter(|_| !operator) {
+    let session = match visitor::session(request, &shop.people.signer).filter(|_| !operator) {
         Some(session) => session.signed_in(session::new_id(), member),
         None => Session::of_member(session::new_id(), member),
     };
     let (session, _) = shop.buying.carts.joined(session, member.since_s).await;
-    let answer = private(StatusCode::CREATED, &User::found(201, state(&shop, email, &session.buyer()).await?));
+    // The account exists now, and its creator needs the cookie. The response shows what the cart has.
+    if let Err(error) = shop.buying.carts.apply(&session.buyer(), cart).await {
+        tracing::warn!(%error, "the cart of a new user was not stored");
+    }
+    let answer = private(StatusCode::CREATED, &User::found(201, state(shop, email, &session.buyer()).await?));
     if operator {
         return Ok(answer);
     }
-    let answer = visitor::with_session(&shop, &request, &session, answer);
-    Ok(own_lists::join(&shop, &request, &member, answer).await)
+    let answer = visitor::with_session(shop, request, &session, answer);
+    Ok(own_lists::join(shop, request, &member, answer).await)
 }
 
 async fn state(shop: &Shop, email: Email, owner: &Buyer) -> Result<UserState, ClassicRefusal> {
@@ -67,11 +114,21 @@ pub(super) async fn show(
     let params = read_params(&request, &body, &["email"])?;
     let email = email(&params)?;
     let whose = whose(&shop, &request, email.as_str()).await?;
-    let by_title = shop.buying.carts.by_title(&whose.owner, &whose.seen(), &shop.buying.contexts).await;
-    let by_title = by_title.map_err(|error| ClassicRefusal(error.into()))?;
+    Ok(show_cart(&shop, &request, email, &whose).await?)
+}
+
+/// Responds with a user and the user's cart.
+pub(super) async fn show_cart(
+    shop: &Shop,
+    request: &HttpRequest,
+    email: Email,
+    whose: &CartOwner,
+) -> Result<HttpResponse, ClassicRefusal> {
+    let by_title =
+        shop.buying.carts.by_title(&whose.owner, &whose.seen(), &shop.buying.contexts).await.map_err(refused)?;
     let userid = whose.owner.as_str().to_owned();
     let user = UserState { email, userid, cart: by_title.cart, context: by_title.context };
-    Ok(whose.answer(&shop, &request, private(StatusCode::OK, &User::found(200, user))))
+    Ok(whose.answer(shop, request, private(StatusCode::OK, &User::found(200, user))))
 }
 
 /// Lists all users, one page at a time.

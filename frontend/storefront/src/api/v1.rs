@@ -72,6 +72,8 @@ fn carts_and_lists() -> [Endpoint; 7] {
             .body_up_to(LIST_LIMITS.bytes)
             .read(lists::show)
             .described(v1::show_list)
+            .delete(lists::delete)
+            .described(v1::delete_list)
             .put(lists::put)
             .described(v1::put_list)
             .example(r#"{"object":{"type":"counters","items":{"4294967000":{"count":1}}}}"#),

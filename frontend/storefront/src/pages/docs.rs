@@ -102,7 +102,7 @@ fn groups(document: &Value) -> Vec<Group> {
 }
 
 fn operations(document: &Value, tag: &Value) -> Vec<OperationWords> {
-    let paths = document["paths"].as_object().into_iter().flatten();
+    let paths = ["paths", "webhooks"].into_iter().filter_map(|section| document[section].as_object()).flatten();
     let all = paths.flat_map(|(path, item)| {
         item.as_object().into_iter().flatten().map(move |(method, operation)| (path, method, operation))
     });

@@ -22,6 +22,7 @@ pub(crate) mod online;
 pub(crate) mod order_page;
 pub(crate) mod orders;
 pub(crate) mod outcomes;
+pub(crate) mod overview;
 pub(crate) mod pages;
 pub(crate) mod payments;
 pub(crate) mod person;

@@ -3,12 +3,14 @@
 //! The replicas report their layouts. A request under outdated layouts gets the newer ones instead of an answer, and the caller
 //! repeats it under those.
 
+use crate::counter::Counter;
 use crate::failure_log::log_failed_call;
 use cluster::{Member, ReplicaName};
 use crdt::Object;
 use domain::{Problem, ProblemKind, timeouts};
 use futures::future::join_all;
 use quorum::Copies;
+use serve::recent::PerSecond;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, PoisonError, RwLock};
@@ -23,6 +25,22 @@ pub struct Replicas {
     cached: RwLock<Arc<CachedLayouts>>,
 }
 
+/// How many replicas have a copy of each object, and for how many of them a request waits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QuorumSize {
+    pub holders: usize,
+    pub needed: usize,
+}
+
+/// What this frontend has asked of one replica.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct CartWork {
+    /// The reads and writes that it has answered in the last ten seconds.
+    pub recent_answers: u64,
+    /// The copies that reads have repaired on it.
+    pub repairs: u64,
+}
+
 /// The replicas that can be asked.
 struct Connected {
     caller: Caller,
@@ -33,6 +51,8 @@ struct Connected {
 struct Queues {
     reads: BatchQueue<ReadRequest, ReadReply>,
     merges: BatchQueue<Merge, Merged>,
+    answers: PerSecond,
+    repairs: Counter,
 }
 
 /// The latest layouts that a replica has reported.
@@ -116,6 +136,8 @@ impl Connected {
         let queues = |to: &Member| Queues {
             reads: BatchQueue::new(caller.clone(), to.clone(), paths::READ_OBJECTS, limits),
             merges: BatchQueue::new(caller.clone(), to.clone(), paths::MERGE_OBJECTS, limits),
+            answers: PerSecond::default(),
+            repairs: Counter::new(metrics::counter!("frontend_read_repairs_total", "to" => to.name.to_string())),
         };
         let queues = members.iter().map(|member| (member.name.clone(), Arc::new(queues(member)))).collect();
         Self { caller: caller.clone(), fleet: Fleet::watch(caller.clone(), members), queues }
@@ -169,6 +191,24 @@ impl Replicas {
     /// Whether the shop has no cart replicas.
     pub(super) fn is_empty(&self) -> bool {
         self.connected().queues.is_empty()
+    }
+
+    pub(super) fn count_repair(&self, name: &ReplicaName) {
+        self.connected().queues.get(name).inspect(|queues| queues.repairs.increment());
+    }
+
+    pub(super) fn work(&self) -> BTreeMap<String, CartWork> {
+        let work = |queues: &Queues| CartWork {
+            recent_answers: queues.answers.in_window(),
+            repairs: queues.repairs.read().total,
+        };
+        self.connected().queues.iter().map(|(name, queues)| (name.to_string(), work(queues))).collect()
+    }
+
+    pub(super) fn quorum_size(&self) -> QuorumSize {
+        let cached = self.cached_layouts();
+        let holders = cached.places.iter().flat_map(|places| places.sets(0)).next().map_or(0, <[String]>::len);
+        QuorumSize { holders, needed: quorum::majority(holders) }
     }
 
     /// Whether the latest known layout names this replica.
@@ -313,7 +353,10 @@ impl Replicas {
     fn record_result<T>(&self, name: &ReplicaName, answer: Result<T, CallError>) -> Result<T, CallError> {
         let connected = self.connected();
         match &answer {
-            Ok(_) => connected.fleet.worked(name),
+            Ok(_) => {
+                connected.fleet.worked(name);
+                connected.queues.get(name).inspect(|queues| queues.answers.increment());
+            }
             Err(error) => connected.fleet.failed(name, error),
         }
         answer

@@ -127,8 +127,11 @@ async fn read_once(
                 ReadStep::Repair(replica, _) if spared.contains(&replica) => (),
                 ReadStep::Repair(replica, Copy(object)) => {
                     let repair = Merge::new(key.clone(), object);
-                    if let Err(error) = replicas.merge(&replica, repair, place, Duration::ZERO).await {
-                        tracing::debug!(peer = %replica, %error, "a copy could not be repaired; the background comparison will repair it");
+                    match replicas.merge(&replica, repair, place, Duration::ZERO).await {
+                        Ok(()) => replicas.count_repair(&replica),
+                        Err(error) => {
+                            tracing::debug!(peer = %replica, %error, "a copy could not be repaired; the background comparison will repair it");
+                        }
                     }
                 }
             }

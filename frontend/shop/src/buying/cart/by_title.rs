@@ -1,13 +1,14 @@
 //! Carts for the classic cart APIs, which identify books by title.
 
-use super::{CartError, Carts, key, put_in};
+use super::{CartError, Carts, key, put_in, put_units_in};
 use crdt::Object;
-use domain::{Buyer, Money, Problem, ProblemKind, Quantity};
+use domain::{Buyer, ItemId, Money, Problem, ProblemKind, Quantity};
 use public_api::classic::carts::InCart;
 use public_api::v1::Cart;
 use session::Seen;
 use session::contexts::Contexts;
 use std::collections::BTreeMap;
+use std::iter::once;
 use std::sync::Arc;
 use tier_clients::cache::Book;
 use tier_clients::objects::{Author, counters};
@@ -16,8 +17,37 @@ use tier_clients::objects::{Author, counters};
 pub struct ByTitle {
     /// The quantity of each title.
     pub cart: BTreeMap<String, u64>,
-    /// The signed causal context of the cart that was read.
+    /// The version of the cart that was read: its signed causal context, and then its quantities, such as `~12x2` for two of book 12.
     pub context: String,
+}
+
+/// What a client has changed about one book since it read the cart.
+pub struct LineChange {
+    book: Arc<Book>,
+    before: i64,
+    after: i64,
+}
+
+impl LineChange {
+    /// Returns the new quantity, if the cart now has `current` copies. Others may have changed the line too, or a checkout may have
+    /// taken it, so only the difference applies. A request that is sent again finds its own result, and changes nothing.
+    fn quantity(&self, current: i64) -> i64 {
+        if current == self.after { current } else { (current + self.after - self.before).max(0) }
+    }
+}
+
+/// Returns the quantities in a version of this customer's cart.
+///
+/// # Errors
+/// If it is not such a version.
+pub fn read_version(buyer: &Buyer, version: &str, contexts: &Contexts) -> Result<Vec<(ItemId, u16)>, Problem> {
+    let mut parts = version.split('~');
+    let is_own = contexts.open(&key(buyer), parts.next().unwrap_or_default()).is_ok();
+    let line = |part: &str| part.split_once('x').and_then(|(item, count)| item.parse().ok().zip(count.parse().ok()));
+    let lines: Option<Vec<_>> = parts.map(line).collect();
+    lines
+        .filter(|_| is_own)
+        .ok_or_else(|| Problem::invalid("context", "context: send it as GET /user has returned it for this user."))
 }
 
 fn lookup_error(problem: impl Into<Problem>) -> CartError {
@@ -46,17 +76,69 @@ impl Carts {
     /// # Errors
     /// [`CartError`] of the first book that can't be added.
     pub async fn add_all(&self, buyer: &Buyer, additions: &[(Arc<Book>, Quantity)]) -> Result<(), CartError> {
-        for (book, _) in additions {
-            if book.state().count() == 0 {
-                let message = format!("No unit of {} is left.", book.state().title.value);
-                return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, message)));
-            }
-        }
+        additions.iter().try_for_each(|(book, _)| check_stock(book))?;
         let edit = |object: &mut Object, author: Author| {
             let cart = counters(object)?;
             additions.iter().try_for_each(|(book, quantity)| put_in(cart, author, book.state(), *quantity))
         };
         self.changed(buyer, edit).await.map(|_| ())
+    }
+
+    /// Compares the `cart` that a client has sent with the lines that it had `read`.
+    ///
+    /// # Errors
+    /// [`CartError::Book`] if a title is unknown, or if copies of one that is sold out are added.
+    pub async fn changes(
+        &self,
+        read: &[(ItemId, u16)],
+        cart: &BTreeMap<String, Quantity>,
+        seen: &Seen,
+    ) -> Result<Vec<LineChange>, CartError> {
+        let mut changes = Vec::new();
+        for (item, count) in read {
+            let book = self.browse.book(*item, seen).await.map_err(lookup_error)?.value;
+            changes.push(LineChange { book, before: (*count).into(), after: 0 });
+        }
+        for (title, quantity) in cart {
+            // Several books of the cart may have this title. Each keeps its copies, as far as the quantity goes.
+            let mut rest = i64::from(quantity.units());
+            for change in changes.iter_mut().filter(|change| change.book.state().title.value == *title) {
+                change.after = change.before.min(rest);
+                rest -= change.after;
+            }
+            let book = match changes.iter().find(|change| change.book.state().title.value == *title) {
+                Some(change) => Arc::clone(&change.book),
+                None => self.titled(title, seen).await?,
+            };
+            match changes.iter_mut().find(|change| change.book.id() == book.id()) {
+                Some(change) => change.after += rest,
+                None => changes.push(LineChange { book, before: 0, after: rest }),
+            }
+        }
+        changes.retain(|change| change.after != change.before);
+        changes.sort_by_key(|change| change.after > change.before);
+        changes
+            .iter()
+            .filter(|change| change.after > change.before)
+            .try_for_each(|change| check_stock(&change.book))?;
+        Ok(changes)
+    }
+
+    /// Applies these changes to a cart: all or none.
+    pub async fn apply(&self, buyer: &Buyer, changes: &[LineChange]) -> Result<(), CartError> {
+        let edit = |object: &mut Object, author: Author| {
+            let cart = counters(object)?;
+            for change in changes {
+                let name = change.book.id().to_string();
+                match change.quantity(cart.count(&name)) - cart.count(&name) {
+                    0 => (),
+                    more @ 1.. => put_units_in(cart, author, change.book.state(), more)?,
+                    fewer => drop(cart.add(author.actor, &name, fewer)?),
+                }
+            }
+            Ok(())
+        };
+        if changes.is_empty() { Ok(()) } else { self.changed(buyer, edit).await.map(drop) }
     }
 
     /// Removes one unit of a book from the cart.
@@ -86,12 +168,23 @@ impl Carts {
     /// Returns the quantity of each title in a cart, and the cart's context.
     pub async fn by_title(&self, buyer: &Buyer, seen: &Seen, contexts: &Contexts) -> Result<ByTitle, CartError> {
         let object = self.read(&key(buyer)).await?;
+        let shown = self.shown(&object, seen).await;
+        let quantities = shown.lines.iter().map(|line| format!("~{}x{}", line.item, line.quantity));
+        let context = once(contexts.seal(&key(buyer), &object.context())).chain(quantities).collect();
         let mut cart = BTreeMap::new();
-        for line in named(self.shown(&object, seen).await)? {
+        for line in named(shown)? {
             *cart.entry(line.name).or_default() += line.qty;
         }
-        Ok(ByTitle { cart, context: contexts.seal(&key(buyer), &object.context()) })
+        Ok(ByTitle { cart, context })
     }
+}
+
+fn check_stock(book: &Book) -> Result<(), CartError> {
+    if book.state().count() > 0 {
+        return Ok(());
+    }
+    let message = format!("No unit of {} is left.", book.state().title.value);
+    Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, message)))
 }
 
 fn named(cart: Cart) -> Result<Vec<InCart>, CartError> {

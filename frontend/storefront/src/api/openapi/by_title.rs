@@ -11,7 +11,7 @@ use public_api::classic::carts::{
 use serde_json::{Value, json};
 use serve::params::MAX_LIMIT;
 use utoipa::openapi::request_body::{RequestBody, RequestBodyBuilder};
-use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, Schema, Type};
+use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, OneOfBuilder, Schema, Type};
 use utoipa::openapi::{ContentBuilder, RefOr, Required};
 use web::cursor::Cursor;
 use web::openapi::{CLASSIC, Described, body, key, query, reference, whole, words};
@@ -50,6 +50,11 @@ fn text() -> RefOr<Schema> {
     words().min_length(Some(1)).into()
 }
 
+/// Schema of a name that may also be a number.
+fn name() -> RefOr<Schema> {
+    OneOfBuilder::new().item(text()).item(ObjectBuilder::new().schema_type(Type::Number)).into()
+}
+
 /// A request body with these fields, as JSON or as a form.
 fn fields(fields: &[(&str, RefOr<Schema>)], example: &Value, description: &str) -> RequestBody {
     body(object(fields), object(fields), example, description)
@@ -57,7 +62,7 @@ fn fields(fields: &[(&str, RefOr<Schema>)], example: &Value, description: &str) 
 
 fn line() -> RequestBody {
     let example = json!({"userid": USER, "item_name": TITLE});
-    fields(&[("userid", text()), ("item_name", text())], &example, "The cart and the book.")
+    fields(&[("userid", name()), ("item_name", name())], &example, "The cart and the book.")
 }
 
 pub(in crate::api) fn insert() -> Described {
@@ -98,7 +103,7 @@ pub(in crate::api) fn list_all() -> Described {
     let price = Money::from_cents(2000).unwrap_or_default();
     let response = vec![InCart { name: TITLE.into(), price, category: "distributed systems".into(), qty: 2 }];
     Described::new(CLASSIC, "listAll", "Show a cart", ACCESS)
-        .takes_body(fields(&[("userid", text())], &json!({"userid": USER}), "The cart."))
+        .takes_body(fields(&[("userid", name())], &json!({"userid": USER}), "The cart."))
         .answers(200, "The lines.", &CartLines { response })
         .refuses_classic(&[MISSING, NO_SESSION, NOT_YOURS, NO_CARTS, TOO_LARGE, UNREADABLE, WRONG, UNAVAILABLE])
 }
@@ -109,27 +114,62 @@ fn ada(validation_code: u16) -> User {
         email: EMAIL.parse().unwrap_or_else(|_| unreachable!("an address")),
         userid: USER.into(),
         cart: [(TITLE.to_owned(), 2)].into(),
-        context: format!("1..00000000.{}", "5e".repeat(32)),
+        context: format!("1..00000000.{}~2x2", "5e".repeat(32)),
     };
     User::found(validation_code, user)
 }
 
-pub(in crate::api) fn add_to_cart() -> Described {
-    let titles = ObjectBuilder::new()
+/// Schema of the quantities of titles.
+fn titles() -> ObjectBuilder {
+    ObjectBuilder::new()
         .schema_type(Type::Object)
         .property_names(Some(words().min_length(Some(1)).build()))
         .additional_properties(Some(reference::<Quantity>()))
-        .min_properties(Some(1))
-        .max_properties(Some(Basket::MAX_LINES));
-    let schema = object(&[("email", reference::<Email>()), ("cart", titles.into())]);
-    let example = json!({"email": EMAIL, "cart": {TITLE: 2}});
+        .max_properties(Some(Basket::MAX_LINES))
+}
+
+fn json_only(schema: ObjectBuilder, example: Value, description: &str) -> RequestBody {
     let content = ContentBuilder::new().schema(Some(schema)).example(Some(example)).build();
-    let body = RequestBodyBuilder::new()
-        .description(Some("The cart, and how many copies of each title to add."))
-        .content("application/json", content)
-        .required(Some(Required::True));
+    let body = RequestBodyBuilder::new().description(Some(description)).required(Some(Required::True));
+    body.content("application/json", content).build()
+}
+
+pub(in crate::api) fn store_user() -> Described {
+    let schema = object(&[("email", reference::<Email>())]).property("cart", titles());
+    let schema = ["context", "version"]
+        .into_iter()
+        .fold(schema, |schema, name| schema.property(name, ObjectBuilder::new().schema_type(Type::String)));
+    let example = json!({"email": EMAIL, "cart": {TITLE: 3}, "context": ada(200).user.context});
+    Described::new(
+        CLASSIC,
+        "storeUser",
+        "Create a user, or store a cart",
+        "Without `context`, it creates the user as `/createuser` does, with `cart` as the first cart. To store a cart, send the \
+         `context` that `GET /user` has returned, also under the name `version`. Only your own changes since that version are applied, \
+         so those of other clients stay. This needs the user's session cookie, or the operator's token.",
+    )
+    .takes_body(json_only(schema, example, "The user, the whole cart, and the version that was read."))
+    .answers(200, "Stored. Returns the merged cart and its version.", &ada(200))
+    .answers(201, "Created, and signed in.", &ada(201))
+    .refuses_classic(&[
+        (400, "cart is missing."),
+        NO_SESSION,
+        NOT_YOURS,
+        NO_BOOK,
+        (409, "An account with this email address already exists."),
+        TOO_LARGE,
+        (415, "The body must be sent as Content-Type: application/json."),
+        (422, "context: send it as GET /user has returned it for this user."),
+        TOO_OFTEN,
+        UNAVAILABLE,
+    ])
+}
+
+pub(in crate::api) fn add_to_cart() -> Described {
+    let schema = object(&[("email", reference::<Email>()), ("cart", titles().min_properties(Some(1)).into())]);
+    let example = json!({"email": EMAIL, "cart": {TITLE: 2}});
     Described::new(CLASSIC, "addToCartByTitle", "Add several books to a cart, all or none", ACCESS)
-        .takes_body(body.build())
+        .takes_body(json_only(schema, example, "The cart, and how many copies of each title to add."))
         .answers(200, "The cart and its version.", &ada(200))
         .refuses_classic(&[
             MISSING,
@@ -189,10 +229,10 @@ pub(in crate::api) fn product() -> Described {
 
 pub(in crate::api) fn add_product() -> Described {
     let optional = || {
-        object(&[("name", text()), ("quantity", whole(1, 1_000_000).into())])
+        object(&[("name", name()), ("quantity", whole(1, 1_000_000).into())])
             .property("id", reference::<ItemId>())
             .property("price", reference::<Money>())
-            .property("category", words().min_length(Some(1)))
+            .property("category", name())
     };
     let stocked = Stocked { name: TITLE.into(), quantity: 20, version: Versions::default() };
     Described::new(
@@ -224,7 +264,7 @@ pub(in crate::api) fn add_product() -> Described {
 }
 
 pub(in crate::api) fn list_category() -> Described {
-    let optional = || object(&[("category", text())]).property("after", text());
+    let optional = || object(&[("category", name())]).property("after", text());
     let owners = Owners { response: vec![USER.into()], next: None };
     Described::new(CLASSIC, "listCategory", "List the carts that contain a book from a category", OPERATOR_ONLY)
         .takes_body(body(optional(), optional(), &json!({"category": "novels"}), "The category."))

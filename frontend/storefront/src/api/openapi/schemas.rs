@@ -14,8 +14,8 @@ use public_api::classic::{Bought, BoughtOrder, Failure, Item, Items, Nothing};
 use public_api::shop::{DeliveryOption, DeliveryPrice, DeliveryStep, PaymentMethods, ShopInfo};
 use public_api::tax::OrderTax;
 use public_api::v1::{
-    Book, Books, Cart, CartLine, CartOrder, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order,
-    OrderDiscount, OrderLine, OrderTracking, Orders, Suggestions,
+    Book, Books, Cart, CartLine, CartOrder, List, ListDeleted, ListPut, ListSync, ListSynced, ListWritten, NewOrder,
+    Order, OrderDiscount, OrderLine, OrderTracking, Orders, Suggestions,
 };
 use public_api::waiting::{AwaitedBook, BookSupply, NewLine, SupplyState};
 use serde_json::{Value, json};
@@ -99,6 +99,7 @@ pub(super) fn components(more: &[fn() -> NamedSchema]) -> Components {
         named_schema::<List>,
         named_schema::<ListPut>,
         named_schema::<ListWritten>,
+        named_schema::<ListDeleted>,
         named_schema::<ListSync>,
         named_schema::<ListSynced>,
         named_schema::<Problem>,

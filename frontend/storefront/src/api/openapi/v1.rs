@@ -3,7 +3,7 @@
 use super::classic::any_cursor;
 use crdt::{Actor, Content, CounterMap, Line, VersionVector};
 use domain::{Format, ItemId, ProblemKind};
-use public_api::v1::{Book, Books, List, ListPut, ListSync, ListSynced, ListWritten, Suggestions};
+use public_api::v1::{Book, Books, List, ListDeleted, ListPut, ListSync, ListSynced, ListWritten, Suggestions};
 use serde_json::json;
 use serve::params::MAX_LIMIT;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
@@ -209,6 +209,23 @@ pub(in crate::api) fn show_list() -> Described {
             (422, ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
             NO_CARTS,
         ])
+}
+
+pub(in crate::api) fn delete_list() -> Described {
+    Described::new(
+        V1,
+        "deleteList",
+        "Delete a list",
+        "The list is gone for all who have its link, and its id can't be used again.",
+    )
+    .takes([id("The list.", LIST)])
+    .answers(200, "Deleted, now or earlier.", &ListDeleted { id: written().id, acks: 2 })
+    .refuses(&[
+        (404, ProblemKind::NoSuchList, "There is no such list, or its replicas are not responding."),
+        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (422, ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
+        NO_CARTS,
+    ])
 }
 
 pub(in crate::api) fn put_list() -> Described {

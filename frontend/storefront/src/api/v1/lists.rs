@@ -28,6 +28,11 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> Result<HttpRespo
     Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(list))
 }
 
+pub(super) async fn delete(shop: Data<Shop>, id: Path<String>) -> Result<HttpResponse, Refusal> {
+    let deleted = shop.buying.lists.delete(uuid(&id)?).await.map_err(Problem::from)?;
+    Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(deleted))
+}
+
 /// Writes a list, or creates it with this id.
 pub(super) async fn put(
     shop: Data<Shop>,

@@ -24,11 +24,6 @@ texts! {
         invalid_book:
             en "Enter the book’s item number. You’ll find it in the web address of the book’s page.",
             de "Geben Sie die Artikelnummer des Buchs ein. Sie steht in der Webadresse der Buchseite.";
-        in_step: en "in sync", de "synchron";
-        behind(entries): en "{entries} behind", de "{entries} im Rückstand";
-        map(frontend, replicas, up):
-            en "{frontend} and the {replicas} replicas behind it, of which {up} are up",
-            de "{frontend} und {replicas} Serverprogramme dahinter, {up} davon in Betrieb";
         spread:
             en "The latest writes, and which catalogs have received them.",
             de "Die letzten Einträge und welche Kataloge sie erhalten haben.";
@@ -89,24 +84,12 @@ texts! {
         retire_here:
             en { before: ", or ", marked: "retire the catalog’s lost data here", after: "." },
             de { before: ", oder ", marked: "legen Sie die verlorenen Daten hier still", after: "." };
-        purchases: en "orders in the last second", de "Bestellungen in der letzten Sekunde";
-        purchases_hint(most):
-            en "through this frontend; the peak in the last minute was {most}",
-            de "über dieses Frontend; Höchstwert der letzten Minute: {most}";
-        purchases_curve:
-            en "Orders per second over the last minute",
-            de "Bestellungen je Sekunde in der letzten Minute";
         purchase_share(percent, count):
             en "{percent}% of this frontend’s purchases ({count} since it started)",
             de "{percent} % der Käufe dieses Frontends ({count} seit dessen Start)";
         read_share(percent, count):
             en "{percent}% of this frontend’s reads ({count} since it started)",
             de "{percent} % der Abfragen dieses Frontends ({count} seit dessen Start)";
-        hits: en "% served from the cache", de "% aus dem Zwischenspeicher";
-        hits_hint(books): en "books in the cache: {books}", de "Bücher im Zwischenspeicher: {books}";
-        hits_curve:
-            en "Share of requests served from the cache over the last minute",
-            de "Anteil der Antworten aus dem Zwischenspeicher in der letzten Minute";
         last_writes: en "Replication of the latest writes", de "Abgleich der letzten Einträge";
         no_writes:
             en "No catalog has written anything since this frontend started monitoring.",

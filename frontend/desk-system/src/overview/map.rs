@@ -1,0 +1,234 @@
+//! The map of the shop: its replicas, the calls between them, and the rates of the last ten seconds.
+//!
+//! It is a grid of ordinary elements whose borders are the lines. So it fits any number of replicas, and becomes a list on a phone.
+
+use super::state::Condition;
+use crate::System;
+use crate::events::{Cause, Event};
+use askama::Template;
+use cluster::ReplicaName;
+use domain::handover::HandoverStatus;
+use serve::recent::{Count, WINDOW_S};
+use serve::{Seen, State, clock};
+use std::collections::BTreeMap;
+use text::Texts;
+use wire::readiness::{CatalogDetail, JournalDetail};
+
+#[derive(Template)]
+#[template(path = "parts/desk/system/map.html")]
+pub(super) struct Map {
+    texts: Texts,
+    is_demo: bool,
+    shares_database: bool,
+    frontend: Frontend,
+    orders: Vec<Node>,
+    catalogs: Vec<Node>,
+    carts: Vec<Node>,
+    /// The rates of all calls of one kind.
+    buy_rate: String,
+    sell_rate: String,
+    read_rate: String,
+    object_rate: String,
+}
+
+struct Frontend {
+    name: String,
+    request_rate: String,
+    purchases: String,
+    /// The other frontends, which count their own requests.
+    others: Vec<Node>,
+    /// The order replicas of the last purchases.
+    turns: Vec<ReplicaName>,
+    hit_percent: Option<u64>,
+    cache_reads: String,
+    placement: String,
+    quorum: String,
+    repairs: String,
+}
+
+/// A replica on the map.
+struct Node {
+    name: ReplicaName,
+    condition: Condition,
+    badge: String,
+    note: String,
+    /// Its percentage of the purchases or reads, if there were any.
+    share: Option<u64>,
+    /// The calls that it gets from this frontend, and a catalog's sales. Those of a catalog that is away are unknown.
+    rate: String,
+    sell_rate: String,
+    /// The propagation between this replica and the one above it.
+    link: Option<Link>,
+}
+
+struct Link {
+    tone: &'static str,
+    state: String,
+    rates: String,
+}
+
+/// Formats a number of tenths: `0.4`, `6` or `1,200`.
+pub(super) fn tenths(texts: Texts, tenths: u64) -> String {
+    if tenths < 100 && !tenths.is_multiple_of(10) {
+        format!("{}{}{}", tenths / 10, texts.formats().decimal_separator(), tenths % 10)
+    } else {
+        texts.number((tenths + 5) / 10)
+    }
+}
+
+/// Formats the number of events in each second of the window.
+pub(super) fn per_second(texts: Texts, count: u64) -> String {
+    tenths(texts, count * 10 / WINDOW_S)
+}
+
+fn rate(texts: Texts, count: u64) -> String {
+    texts.desk_overview().rate(per_second(texts, count))
+}
+
+/// Returns the details of a replica that answers. Those of any other are outdated.
+fn report(seen: &Seen) -> Option<CatalogDetail> {
+    matches!(seen.state, State::Ready | State::NotReady(_)).then(|| CatalogDetail::from_json(&seen.detail))
+}
+
+impl Node {
+    fn new(texts: Texts, seen: &Seen, tier: &[Seen], events: &[Event]) -> Self {
+        let words = texts.desk_overview();
+        let condition = Condition::new(seen, tier, events);
+        let since = texts.duration(clock::now_ms().saturating_sub(seen.since_ms) / 1000);
+        let covered = HandoverStatus::from_json(&seen.detail).stands_in_for;
+        let (badge, note) = match &condition {
+            Condition::Up => (
+                if covered.is_empty() { texts.status().up().into() } else { words.stands_in().into() },
+                seen.uptime_ms.map(|uptime_ms| words.up_for(texts.duration(uptime_ms / 1000))).unwrap_or_default(),
+            ),
+            Condition::NotReady => (texts.status().not_ready().into(), String::new()),
+            Condition::HandedOver(_) => (words.stopped_for(since), words.handed_over().into()),
+            Condition::Down(Cause::Stopped) => (words.stopped_for(since), String::new()),
+            Condition::Down(Cause::Killed) => (words.killed_ago(since), String::new()),
+            Condition::Down(Cause::Unknown) => (words.down_for(since), String::new()),
+        };
+        let [rate, sell_rate] = Default::default();
+        Self { name: seen.member.name.clone(), condition, badge, note, share: None, rate, sell_rate, link: None }
+    }
+
+    const fn is_down(&self) -> bool {
+        matches!(self.condition, Condition::Down(_) | Condition::HandedOver(_))
+    }
+
+    /// Returns its classes in the style sheet.
+    fn style(&self) -> String {
+        format!("{}{}", self.condition.tone(), if self.is_down() { " away" } else { "" })
+    }
+}
+
+impl Link {
+    fn new(texts: Texts, pair: [&Seen; 2], tier: &[Seen]) -> Self {
+        let words = texts.desk_overview();
+        let reports: Vec<JournalDetail> = tier.iter().filter_map(report).map(|detail| detail.journal).collect();
+        let behind = |seen: &Seen| {
+            let name = seen.member.name.as_str();
+            let entries: u64 = reports.iter().filter_map(|report| report.lag.as_ref()?.get(name)).sum();
+            (entries > 0).then(|| words.is_behind(entries, name))
+        };
+        let lags: Vec<String> = pair.into_iter().filter_map(behind).collect();
+        let pushes = pair.map(|seen| report(seen)?.journal.recent_pushes);
+        let (tone, state) = match pushes {
+            [Some(_), Some(_)] if lags.is_empty() => ("good", words.in_sync().into()),
+            [Some(_), Some(_)] => ("good", lags.join(", ")),
+            _ if lags.is_empty() => ("wait away", words.no_contact().into()),
+            _ => ("wait away", lags.join(", ")),
+        };
+        let rates = pushes[0].zip(pushes[1]).map(|(up, down)| words.pushes(rate(texts, down), rate(texts, up)));
+        Self { tone, state, rates: rates.unwrap_or_default() }
+    }
+}
+
+/// Returns the catalogs or the order replicas, with their shares of what this frontend has asked for.
+fn paired_nodes(texts: Texts, tier: &[Seen], served: &BTreeMap<String, Count>, events: &[Event]) -> Vec<Node> {
+    let total = recent_sum(served);
+    let node = |(place, seen): (usize, &Seen)| {
+        let own = served.get(seen.member.name.as_str()).map_or(0, |count| count.recent);
+        let node = Node::new(texts, seen, tier, events);
+        let copies = report(seen).and_then(|detail| detail.units_held);
+        Node {
+            share: (own * 100 + total / 2).checked_div(total),
+            rate: rate(texts, own),
+            sell_rate: report(seen)
+                .and_then(|detail| detail.recent_sales)
+                .map(|sales| rate(texts, sales))
+                .unwrap_or_default(),
+            link: place.checked_sub(1).map(|above| Link::new(texts, [&tier[above], seen], tier)),
+            note: copies
+                .map_or_else(|| node.note.clone(), |copies| texts.desk_overview().copies_held(texts.number(copies))),
+            ..node
+        }
+    };
+    tier.iter().enumerate().map(node).collect()
+}
+
+fn recent_sum(served: &BTreeMap<String, Count>) -> u64 {
+    served.values().map(|count| count.recent).sum()
+}
+
+impl Frontend {
+    fn new(texts: Texts, system: &System, others: &[Seen], events: &[Event]) -> Self {
+        let words = texts.desk_overview();
+        let (clients, purchases) = (&system.clients, &system.shop.buying.checkout.purchases);
+        let (hits, misses) = clients.cache.recent_hits_and_misses();
+        let size = clients.objects.quorum_size();
+        let (placement, quorum) = match () {
+            () if system.shares_database => (words.shared_database().into(), words.asks_one().into()),
+            () if size.holders >= clients.objects.fleet().members().len() => {
+                (words.each_has_all().into(), words.quorum_size(size.holders, size.needed))
+            }
+            () => (words.placed_on(size.holders), words.quorum_size(size.holders, size.needed)),
+        };
+        Self {
+            name: system.shop.system.health.name().into(),
+            request_rate: per_second(
+                texts,
+                system.responses.answered.in_window() + system.responses.failed.in_window(),
+            ),
+            purchases: words
+                .purchases(texts.number(purchases.sold.read().recent), texts.number(purchases.failed.read().recent)),
+            others: others.iter().map(|seen| Node::new(texts, seen, others, events)).collect(),
+            turns: clients.orders.last_turns(),
+            hit_percent: (hits * 100 + hits.midpoint(misses)).checked_div(hits + misses),
+            cache_reads: words.cache_reads(per_second(texts, hits + misses)),
+            placement,
+            quorum,
+            repairs: words.read_repairs(clients.objects.work().values().map(|work| work.repairs).sum()),
+        }
+    }
+}
+
+impl Map {
+    pub(super) fn new(texts: Texts, system: &System, other_frontends: &[Seen], events: &[Event]) -> Self {
+        let clients = &system.clients;
+        let (purchases, reads) = (clients.orders.purchases_served(), clients.catalogs.reads_served());
+        let (catalogs, carts) = (clients.catalogs.fleet().view(), clients.objects.fleet().view());
+        let work = clients.objects.work();
+        let cart = |seen: &Seen| {
+            let answers = work.get(seen.member.name.as_str()).map_or(0, |work| work.recent_answers);
+            Node { note: texts.desk_overview().answers(rate(texts, answers)), ..Node::new(texts, seen, &carts, events) }
+        };
+        Self {
+            texts,
+            is_demo: system.demo.is_some(),
+            shares_database: system.shares_database,
+            frontend: Frontend::new(texts, system, other_frontends, events),
+            orders: paired_nodes(texts, &clients.orders.fleet().view(), &purchases, events),
+            catalogs: paired_nodes(texts, &catalogs, &reads, events),
+            carts: carts.iter().map(cart).collect(),
+            buy_rate: rate(texts, recent_sum(&purchases)),
+            sell_rate: rate(texts, catalogs.iter().filter_map(|seen| report(seen)?.recent_sales).sum()),
+            read_rate: rate(texts, recent_sum(&reads)),
+            object_rate: rate(texts, work.values().map(|work| work.recent_answers).sum()),
+        }
+    }
+
+    pub(super) fn conditions(&self) -> Vec<(ReplicaName, Condition)> {
+        let nodes = [&self.orders, &self.catalogs, &self.carts].into_iter().flatten();
+        nodes.map(|node| (node.name.clone(), node.condition.clone())).collect()
+    }
+}
