@@ -133,7 +133,7 @@ pictures() {
     for language in en de; do
         "$BIN_DIR/bookend" sandbox -- node "$HERE/tools/scripts/first_day.mjs" "$tools" "$HERE/docs/pictures" "$BIN_DIR/bookend" "$language"
     done
-    exec "$BIN_DIR/bookend" sandbox -- node "$HERE/tools/scripts/pictures.mjs" "$tools" "$HERE/docs/pictures"
+    exec "$BIN_DIR/bookend" sandbox -- node "$HERE/tools/scripts/pictures.mjs" "$tools" "$HERE/docs/pictures" "$BIN_DIR/bookend"
 }
 
 # browser_tool DIRECTORY PACKAGE VERSION: finds Chromium, and installs an npm package that drives it.

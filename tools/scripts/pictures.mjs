@@ -1,19 +1,23 @@
 // Takes the pictures of the storefront and the desk for the README and the manual. runme.sh runs this in a sandbox, whose address and
 // data directory are in the environment:
-// pictures.mjs TOOLS PICTURES
+// pictures.mjs TOOLS PICTURES BOOKEND
 
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { FLAGS, placeOrder, pressed, saveSettings, signInAtDesk } from './browser.mjs';
 
 /** @typedef {import('puppeteer-core').Page} Page */
 /** @typedef {'packed' | 'paid' | 'shipped'} Step the value of a form on an order's page at the desk */
 /** @typedef {{name: string, items: number[], isDelivery?: boolean, steps: Step[]}} SampleOrder */
 
-const [tools, pictures] = process.argv.slice(2);
+const [tools, pictures, program] = process.argv.slice(2);
 const shop = process.env.SHOP_ORIGIN ?? '';
-if (!tools || !pictures || !shop) throw new Error('Run this with ./runme.sh pictures.');
+if (!tools || !pictures || !program || !shop) throw new Error('Run this with ./runme.sh pictures.');
 /** @type {import('puppeteer-core')} */
 const puppeteer = createRequire(join(tools, 'package.json'))('puppeteer-core');
 
@@ -123,6 +127,30 @@ async function takePicture(page, name) {
   console.log(`${file}: ${Math.round(picture.length / 1000)} kB`);
 }
 
+/**
+ * Opens a demo, kills and restarts an order replica, and stops a catalog. The pauses fill the charts.
+ * @param {Page} page
+ */
+async function takeSystemPicture(page) {
+  const demo = spawn(program ?? '', ['demo'], { stdio: ['ignore', 'pipe', 'inherit'] });
+  try {
+    for await (const line of createInterface({ input: demo.stdout })) {
+      if (!line.includes('/desk/demo/')) continue;
+      await page.goto(line.trim());
+      break;
+    }
+    for (const [action, replica] of [['kill', 'orderA'], ['start', 'orderA'], ['stop', 'catalogB']]) {
+      await sleep(25_000);
+      await pressed(page, `button[name=${action}][value=${replica}]`);
+    }
+    await sleep(25_000);
+    await takePicture(page, 'system.png');
+  } finally {
+    demo.kill();
+    await once(demo, 'exit');
+  }
+}
+
 await mkdir(pictures, { recursive: true });
 const browser = await puppeteer.launch({ executablePath: process.env.CHROME_PATH, args: FLAGS, defaultViewport: VIEWPORT });
 try {
@@ -152,6 +180,9 @@ try {
   for (const isbn of ['9780141439587', '9780141441146']) await page.type('#code', `${isbn}\n`);
   await page.waitForSelector('.scan-lines li:nth-child(2)');
   await takePicture(page, 'scan.png');
+
+  await page.setViewport(VIEWPORT);
+  await takeSystemPicture(page);
 } finally {
   await browser.close();
 }

@@ -98,7 +98,9 @@ impl Overview {
             misses_copies: catalogs.view().iter().any(reports_outage),
             recent_failures: system.shop.buying.checkout.purchases.failed.read().recent,
         };
-        let alarms = operations.alarms.overview(texts).faults.into_iter().map(|fault| fault.title);
+        // The faults of a demo are those that its viewer has caused, and their banner would move the buttons.
+        let faults = if system.demo.is_some() { Vec::new() } else { operations.alarms.overview(texts).faults };
+        let alarms = faults.into_iter().map(|fault| fault.title);
         Self {
             texts,
             faults: alarms.chain(frozen_journals(texts, &[catalogs.view(), orders.view()].concat())).collect(),

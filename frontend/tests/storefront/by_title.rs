@@ -168,3 +168,54 @@ async fn products_are_paged_by_title_with_quantity_and_version() {
     assert_eq!(refused(&stage.get("/product?name=No%20such%20book").await).0, 404);
     assert_eq!(refused(&stage.get("/product").await).0, 400);
 }
+
+#[actix_web::test]
+async fn a_stored_cart_keeps_what_others_changed_since_it_was_read() {
+    const SECOND: &str = "RPCs for Dummies.";
+    const EMAIL: &str = "ada@example.org";
+    let stage = Stage::open().await;
+    let mut ada = Browser::new(&stage);
+    let created = ada.calls(Method::POST, "/user", Some(json!({"email": EMAIL, "cart": {FIRST: 2}}))).await;
+    assert_eq!((created.status, &created.json()["user"]["cart"]), (201, &json!({FIRST: 2})), "{}", created.body);
+    let context = created.json()["user"]["context"].clone();
+    ada.calls(Method::POST, "/api/insert", Some(item(EMAIL, SECOND))).await;
+
+    let three = json!({"email": EMAIL, "cart": {FIRST: 3}, "context": context});
+    for _ in 0..2 {
+        let stored = ada.calls(Method::POST, "/user", Some(three.clone())).await;
+        assert_eq!(
+            (stored.status, &stored.json()["user"]["cart"]),
+            (200, &json!({FIRST: 3, SECOND: 1})),
+            "{}",
+            stored.body
+        );
+    }
+    let emptied = ada.calls(Method::POST, "/user", Some(json!({"email": EMAIL, "cart": {}, "version": context}))).await;
+    assert_eq!(emptied.json()["user"]["cart"], json!({FIRST: 1, SECOND: 1}), "it removes the two that it had seen");
+
+    let before = ada.lists(EMAIL).await;
+    for (body, status) in [
+        (json!({"email": EMAIL, "cart": {FIRST: 1}}), 409),
+        (json!({"email": EMAIL, "context": context}), 400),
+        (json!({"email": EMAIL, "cart": {}, "context": "1~1x2"}), 422),
+        (json!({"email": EMAIL, "cart": {"Nothing left": 1}, "context": context}), 409),
+    ] {
+        assert_eq!(refused(&ada.calls(Method::POST, "/user", Some(body)).await).0, status);
+    }
+    assert_eq!(refused(&Browser::new(&stage).calls(Method::POST, "/user", Some(three)).await).0, 401);
+    assert_eq!(ada.lists(EMAIL).await, before);
+}
+
+#[actix_web::test]
+async fn old_clients_may_send_numbers_as_names_and_call_an_id_item_num() {
+    let stage = Stage::open().await;
+    let post = async |path, body: Value| {
+        Stage::send(stage.request(Method::POST, path).bearer_auth(stage.secrets.token.expose()).json(&body)).await
+    };
+    assert_eq!(post("/api/insert", json!({"userid": 7, "item_name": FIRST})).await.status, 200);
+    assert_eq!(post("/api/list_all", json!({"userid": "7"})).await.json()["response"][0]["name"], FIRST);
+    assert_eq!(post("/api/list_category", json!({"category": 3})).await.json()["response"], json!([]));
+    assert_eq!(stage.get("/lookup?itemNum=1").await.json()["item"][0]["title"], FIRST);
+    assert_eq!(post("/buy", json!({"itemNum": 1})).await.status, 200);
+    assert_eq!(post("/buy", json!({"itemNum": 1, "id": 2})).await.status, 422);
+}

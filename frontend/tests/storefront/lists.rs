@@ -238,3 +238,23 @@ async fn a_guest_can_create_many_lists_but_not_any_number() {
     stage.eventually(async || make("192.0.2.2, 198.51.100.7").await.status == 429).await;
     assert_eq!(make("192.0.2.1, 198.51.100.8").await.status, 201, "other addresses are not limited");
 }
+
+#[actix_web::test]
+async fn a_deleted_list_does_not_come_back() {
+    let stage = Stage::open().await;
+    let list = made(&stage).await.id.to_string();
+    let delete =
+        async |list: &str| Stage::send(stage.request(Method::DELETE, &format!("/api/v1/lists/{list}"))).await.status;
+    assert_eq!([delete(&list).await, delete(&list).await, delete(&Uuid::new_v4().to_string()).await], [200, 200, 404]);
+    let actor: Actor = "80000000000000000000000000000001".parse().expect("an actor");
+    let mut copy = CounterMap::new();
+    copy.add(actor, "momo", 1).expect("an edit");
+    let offline = ListSync { actor, since: copy.version().clone(), delta: copy.delta_since(&VersionVector::default()) };
+    let answers = [
+        put(&stage, 0, &list, &json!({"object": with("momo")})).await,
+        sync(&stage, &list, &offline).await,
+        stage.get(&format!("/api/v1/lists/{list}")).await,
+        stage.get(&format!("/lists/{list}")).await,
+    ];
+    assert_eq!(answers.map(|answer| answer.status), [404; 4]);
+}

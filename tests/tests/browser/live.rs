@@ -9,7 +9,6 @@ use tests::{Cluster, Engine, wait_until};
 in_each_browser! {
     the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_restock_brings_the_form_back,
     the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_to_be_done,
-    the_desk_draws_by_itself_who_lacks_what_was_written_and_that_they_have_it_again,
 }
 
 async fn the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_restock_brings_the_form_back(
@@ -55,30 +54,5 @@ async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_
         }
     })
     .await;
-    assert_eq!(browser.errors().await, [""; 0]);
-}
-
-async fn the_desk_draws_by_itself_who_lacks_what_was_written_and_that_they_have_it_again(engine: Engine) {
-    let (shop, driver) = shop_with(engine, Cluster::builder().catalogs(2)).await;
-    let browser = driver.browser().await;
-    goes_to_the_desk(&browser, &shop).await;
-    browser.clicks(".side a[href='/desk']").await;
-    browser.says("#live", "Live.").await;
-    let lines = async |expected: &str| {
-        let ask = "return document.querySelector('#picture .spread')?.getAttribute('aria-label') ?? ''";
-        let words = browser.runs(ask, &[]).await;
-        if words.as_str().is_some_and(|words| words.contains(expected)) { Ok(()) } else { Err(words.to_string()) }
-    };
-    let soon = Duration::from_secs(20);
-    shop.kill("catalogB").await;
-    shop.operator().puts("catalogA", 4, &json!({"cost": 3.5})).await.has_status(201);
-    wait_until(soon, "catalogB lacks it", async || lines(" s ago: missing on catalogB").await).await;
-    shop.restart("catalogB").await;
-    wait_until(soon, "catalogB has it", async || lines(": synced after ").await).await;
-    shop.kill("catalogB").await;
-    shop.operator().puts("catalogA", 4, &json!({"cost": 4.5})).await.has_status(201);
-    wait_until(soon, "catalogB lacks the next", async || lines(" s ago: missing on catalogB").await).await;
-    browser.runs("document.querySelector('.spread').scrollIntoView({block: 'center'}); return 1", &[]).await;
-    browser.keeps_picture("desk-spread").await;
     assert_eq!(browser.errors().await, [""; 0]);
 }

@@ -69,6 +69,7 @@ mod phone;
 mod refusals;
 mod service;
 mod shopping;
+mod system;
 mod tabs;
 mod toast;
 mod trade;

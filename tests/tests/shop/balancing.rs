@@ -49,7 +49,7 @@ async fn assert_replicas_take_turns(shop: Builder) {
     let metrics = shop.get("frontend", "/metrics").await.text;
     let counters = metrics.lines().filter(|line| line.starts_with("frontend_replica_purchases_total"));
     assert_eq!(counters.filter_map(|line| line.rsplit(' ').next()).collect::<Vec<_>>(), ["100", "100"]);
-    let system = at_desk(&shop, "Ann").await.opens("/desk").await;
+    let system = at_desk(&shop, "Ann").await.opens("/desk/replicas").await;
     assert_eq!(system.text.matches("50% of this frontend’s purchases (100 since it started)").count(), 2, "{system}");
     assert_eq!(system.text.matches("50% of this frontend’s reads").count(), 2, "{system}");
 

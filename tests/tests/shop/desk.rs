@@ -50,7 +50,7 @@ async fn the_desk_finds_books_and_tells_which_catalog_holds_how_many() {
     assert_has(&picture.has_status(200).text, &["data-events=\"/desk/events?book=1\""]);
     wait_until(KNOWN, "the map shows that the catalogs are in step", async || {
         let picture = browser.opens("/desk?book=1").await.text;
-        if picture.contains("class=\"map shares\"") && picture.contains("in sync") { Ok(()) } else { Err(picture) }
+        if picture.contains("class=\"map shares\"") && picture.contains("In sync") { Ok(()) } else { Err(picture) }
     })
     .await;
     assert_eq!(browser.opens("/desk?book=one").await.status, 422);
@@ -78,11 +78,11 @@ async fn the_picture_comes_again_and_again_and_shows_who_is_down() {
     shop.kill("catalogB").await;
     let mut seen = String::new();
     // Reads the stream until it reports the stopped replica.
-    while !seen.contains("node down") {
+    while !seen.contains("catalogB became unavailable.") {
         let part = answer.chunk().await.expect("it can be read").expect("it goes on");
         seen.push_str(&String::from_utf8_lossy(&part));
     }
-    assert!(seen.starts_with("event: picture\ndata: ") && seen.contains("node up"), "{seen}");
+    assert!(seen.starts_with("event: picture\ndata: ") && seen.contains("member bad away"), "{seen}");
     // An open stream does not delay the stop: the frontend closes it first.
     shop.stop("frontend").await;
     while answer.chunk().await.is_ok_and(|part| part.is_some()) {}
@@ -93,7 +93,7 @@ async fn the_picture_shows_when_each_catalog_had_what_one_of_them_wrote() {
     let shop = Cluster::pairs().catalogs(3).start().await;
     let browser = at_desk(&shop, "Ann").await;
     let tells = async |expected: &str| {
-        let page = browser.opens("/desk").await;
+        let page = browser.opens("/desk/replicas").await;
         let words = page.text.split("class=\"spread\"").nth(1).and_then(|rest| rest.split("aria-label=\"").nth(1));
         let words = words.and_then(|rest| rest.split('"').next()).unwrap_or_default();
         if words.contains(expected) { Ok(()) } else { Err(format!("{expected}: {words}")) }

@@ -467,3 +467,16 @@ proptest! {
         prop_assert!(!read.bad.is_empty() || read.books.len() == number, "{:?}", String::from_utf8_lossy(&bytes));
     }
 }
+
+#[test]
+fn the_fields_of_the_classic_api_bring_prices_and_stock() {
+    let figures = |text: &str| {
+        let book = read_with(text, &ReadOptions::default()).books.remove(0);
+        (book.fields.cost.map(Money::cents), book.units)
+    };
+    assert_eq!(figures("id,title,cost,count,topic\n1,RPCs,12.5,7,systems\n"), (Some(1250), Some(7)));
+    assert_eq!(
+        figures("id,isbn,title,cost,count,topic,price,units\n1,9780306406157,RPCs,5,1,systems,9,2\n"),
+        (Some(900), Some(2))
+    );
+}

@@ -3,6 +3,7 @@
 use super::{FRONTENDS, ONCE, Owner};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use tests::commands::{back_up, restore};
 use tests::service::{Service, TASK_TIMEOUT};
 use tests::trade::PlacedOrder;
 use tests::{Cluster, assert_lacks, wait_until};
@@ -31,7 +32,7 @@ async fn no_last_change_is_missed_when_the_receiver_and_a_frontend_fail() {
     let body: Value = owner.receiver.inbox().changes[0].1.clone();
     let data = json!({
         "number": first.json["number"], "short_number": first.short_number(),
-        "fulfilment": "placed", "handover": "collection", "payment": "due",
+        "fulfilment": "placed", "handover": "collection", "payment": "due", "is_test": false,
     });
     assert_eq!(body, json!({"type": "order.changed", "timestamp": body["timestamp"], "data": data}));
 
@@ -47,4 +48,36 @@ async fn no_last_change_is_missed_when_the_receiver_and_a_frontend_fail() {
     hears(&owner, &[(&first, "cancelled"), (&second, "packed")]).await;
     owner.is_told("webhook", &ONCE).await;
     assert_lacks(&service.shop.log_of(FRONTENDS[0]), &[super::receiver::SECRET, "whsec_"]);
+}
+
+#[tokio::test]
+async fn the_receiver_hears_of_a_restore_once() {
+    let service = Service::start_with(Cluster::pairs().carts(1).in_files()).await;
+    let owner = Owner::watch(&service).await;
+    owner.configure(&owner.receiver.webhook());
+    let backup = back_up(&service.shop).await;
+    let lost = PlacedOrder::place(&service, &[(1, 1)], None).await;
+    hears(&owner, &[(&lost, "placed")]).await;
+    service.shop.closes().await;
+    restore(&service.shop, &[&backup]).await;
+    owner.receiver.inbox().changes.clear();
+    service.shop.opens().await;
+
+    let hears_types = async |expected: &[&str]| {
+        wait_until(TASK_TIMEOUT, "the messages", async || {
+            let mut types: Vec<Value> =
+                owner.receiver.inbox().changes.iter().map(|(_, body, _)| body["type"].clone()).collect();
+            types.dedup_by(|one, other| one == other && one == "order.changed");
+            if types == expected { Ok(()) } else { Err(format!("{types:?}")) }
+        })
+        .await;
+    };
+    hears_types(&["shop.restored"]).await;
+    PlacedOrder::place(&service, &[(1, 1)], None).await;
+    hears_types(&["shop.restored", "order.changed"]).await;
+    let message = owner.receiver.inbox().changes[0].1.clone();
+    assert!(
+        message["data"]["restored_to"].as_str().is_some_and(|time| Some(time) < message["timestamp"].as_str()),
+        "{message}"
+    );
 }

@@ -32,7 +32,10 @@ texts! {
         cache: en "Cache", de "Zwischenspeicher";
         hits: en "hits", de "Treffer";
         cache_reads(rate): en "of {rate} reads a second", de "von {rate} Abfragen je Sekunde";
-        cache_misses: en "that the cache can’t answer", de "ohne Treffer im Zwischenspeicher";
+        cache_misses: en "for cache misses and refreshes", de "zum Füllen und Auffrischen des Zwischenspeichers";
+        from_frontend: en "from the frontend", de "vom Frontend";
+        from_orders: en "from the order replicas", de "von den Bestell-Programmen";
+        cart_replicas: en "Cart replicas", de "Warenkorb-Programme";
         nothing_asked: en "No requests", de "Keine Anfragen";
         quorum: en "Quorum", de "Quorum";
         quorum_size(holders, needed): en "Writes to {holders}, waits for {needed}", de "Schreibt an {holders}, wartet auf {needed}";
@@ -82,8 +85,8 @@ texts! {
         // The time of an event, as a pattern for `strftime`.
         seconds_pattern: en "%H:%M:%S", de "%H:%M:%S";
         handed_over_to(name, stand_in):
-            en "{name} stopped, and handed its stock to {stand_in}.",
-            de "{name} wurde gestoppt und hat seinen Bestand an {stand_in} übergeben.";
+            en "{name} stopped and handed over to {stand_in}.",
+            de "{name} wurde gestoppt und hat an {stand_in} übergeben.";
         was_stopped(name): en "{name} stopped.", de "{name} wurde gestoppt.";
         was_killed(name): en "{name} was killed.", de "{name} wurde abgebrochen.";
         went_away(name): en "{name} became unavailable.", de "{name} war nicht mehr erreichbar.";
@@ -95,7 +98,7 @@ texts! {
             de "Käufe in dieser Zeit: {sold} erfolgreich, {failed} gescheitert.";
         is_back(name): en "{name} is back.", de "{name} ist zurück.";
         caught_up(entries, ms):
-            en { One: "It caught up on {entries} entry in {ms} ms.", Other: "It caught up on {entries} entries in {ms} ms." },
+            en { One: "It caught up on {entries} entry in {ms}\u{a0}ms.", Other: "It caught up on {entries} entries in {ms}\u{a0}ms." },
             de { One: "{entries} Eintrag wurde in {ms} ms nachgeholt.", Other: "{entries} Einträge wurden in {ms} ms nachgeholt." };
         has_restarted(name): en "{name} has restarted.", de "{name} wurde neu gestartet.";
         repaired(copies, name):

@@ -1,0 +1,138 @@
+//! **System › Overview** shows what clients have sent and what has happened, and only a demo can stop replicas from there.
+
+use crate::{goes_to_the_desk, shop_with};
+use std::io::{BufRead as _, BufReader};
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+use tests::desk::at_desk;
+use tests::{Browser, Cluster, Driver, Engine, hidden, programs, wait_until};
+
+in_each_browser! {
+    the_page_shows_the_rates_shares_and_events_of_its_client,
+    a_real_shop_has_no_controls,
+    a_demo_keeps_selling_while_its_page_stops_and_kills_replicas,
+}
+
+/// Waits until these parts of the page have these texts, all at the same moment.
+async fn shows_at_once(browser: &Browser<'_>, expected: &[(&str, &str)]) {
+    let selectors: Vec<&str> = expected.iter().map(|(selector, _)| *selector).collect();
+    let script =
+        "return arguments[0].map((one) => document.querySelector(one)?.textContent.trim().replace(/\\s+/g, ' '))";
+    let texts: Vec<&str> = expected.iter().map(|(_, text)| *text).collect();
+    wait_until(Duration::from_secs(20), &format!("the page shows {texts:?}"), async || {
+        let shown = browser.runs_sync(script, &[serde_json::json!(selectors)]).await;
+        if shown == serde_json::json!(texts) { Ok(()) } else { Err(shown.to_string()) }
+    })
+    .await;
+}
+
+async fn the_page_shows_the_rates_shares_and_events_of_its_client(engine: Engine) {
+    let (shop, driver) = shop_with(engine, Cluster::pairs()).await;
+    let browser = driver.browser().await;
+    goes_to_the_desk(&browser, &shop).await;
+    browser.clicks(".side a[href='/desk']").await;
+    browser.says(".system-state h2", "The shop is selling as usual.").await;
+    // The requests of the test's setup have to leave the window.
+    browser.says(".requests", "0 requests a second").await;
+    browser.says(".reads b", "0/s").await;
+
+    let customer = shop.customer();
+    for item in 11..=30 {
+        customer.looks_up(item).await.expect("a book");
+    }
+    for _ in 0..4 {
+        customer.buys(1, 1).await.expect("sold");
+    }
+    let figures = [
+        (".requests", "2.4 requests a second"),
+        (".purchases", "Purchases: 4 sold, 0 failed"),
+        (".turns", "A B A B"),
+        (".buy b", "0.4/s"),
+        (".sell b", "0.4/s"),
+        ("[data-replica=orderA] .in", "0.2/s"),
+        ("[data-replica=orderB] .share", "50% of purchases"),
+        (".orders .link b", "In sync"),
+        (".second-chart .main", "Answered 2.4"),
+    ];
+    shows_at_once(&browser, &figures).await;
+
+    shop.kill("orderA").await;
+    browser.says(".system-state header p", "orderA is down, so requests skip it.").await;
+    for _ in 0..3 {
+        customer.buys(1, 1).await.expect("sold");
+    }
+    let outage = "orderA became unavailable. Purchases since then: 3 sold, 0 failed.";
+    shows_at_once(&browser, &[(".system-events p", outage), (".orders .link b", "orderA is 3 entries behind")]).await;
+    browser.assert_accessible("desk-system").await;
+    shop.restart("orderA").await;
+    browser.wait_for_text("orderA is back. It caught up on 3 entries in").await;
+    browser.shows(".second-chart:last-child g text", &["1", "2"]).await;
+
+    // A lookup of 20 books has missed the cache 20 times, and the catalogs have taken turns.
+    browser.says(".reads b", "0/s").await;
+    for item in 31..=50 {
+        customer.looks_up(item).await.expect("a book");
+    }
+    let reads = [(".reads b", "2/s"), ("[data-replica=catalogA] .share", "50% of reads"), (".cache p", "0% hits")];
+    shows_at_once(&browser, &reads).await;
+    assert_eq!(browser.errors().await, [""; 0]);
+}
+
+async fn a_real_shop_has_no_controls(engine: Engine) {
+    let (shop, driver) = shop_with(engine, Cluster::pairs()).await;
+    let browser = driver.without_script().await;
+    goes_to_the_desk(&browser, &shop).await;
+    browser.clicks(".side a[href='/desk']").await;
+    browser.shows(".topology .box h4", &["orderA", "orderB", "catalogA", "catalogB"]).await;
+    assert_eq!(browser.texts("main button, main form").await, [""; 0]);
+
+    let desk = at_desk(&shop, "Ann").await;
+    let token = hidden(&desk.opens("/desk").await.text, "token").expect("a token");
+    desk.posts("/desk/demo/replicas", &[("token", &token), ("kill", "orderA")]).await.has_status(404);
+    desk.posts("/desk/demo/traffic", &[("token", &token), ("on", "true")]).await.has_status(404);
+    desk.opens("/desk/demo/sign-in?token=x").await.has_status(404);
+}
+
+/// Closes the demo as Ctrl-C would, also if its test fails.
+struct Demo(Child);
+
+impl Drop for Demo {
+    fn drop(&mut self) {
+        launch::send_signal(self.0.id(), launch::Signal::TERM);
+        self.0.wait().expect("it ends");
+    }
+}
+
+async fn a_demo_keeps_selling_while_its_page_stops_and_kills_replicas(engine: Engine) {
+    let mut command = Command::new(programs().join("bookend"));
+    let mut demo = Demo(command.arg("demo").stdout(Stdio::piped()).spawn().expect("it can be run"));
+    let mut lines = BufReader::new(demo.0.stdout.as_mut().expect("a pipe")).lines().map_while(Result::ok);
+    let link = lines.find(|line| line.contains("/desk/demo/sign-in")).expect("a link");
+    let driver = Driver::new(engine);
+    let browser = driver.browser().await;
+    browser.opens(&format!("{}x", link.trim())).await;
+    assert!(browser.address().await.ends_with("/desk/sign-in"), "a wrong token signs in nobody");
+    browser.opens(link.trim()).await;
+
+    // The page replaces its buttons each second, so they are found and pressed in one step.
+    let press = async |name: &str, value: &str| {
+        let script = format!("document.querySelector('button[name={name}][value={value}]').click()");
+        browser.runs_sync(&script, &[]).await;
+    };
+    press("stop", "catalogB").await;
+    browser.says(".system-state header p", "catalogB is stopped, and catalogA stands in for it.").await;
+    press("kill", "orderA").await;
+    browser.wait_for_text("orderA was killed. Purchases since then:").await;
+    let shares = [
+        (".system-state h2", "The shop is selling as usual."),
+        ("[data-replica=orderB] .share", "100% of purchases"),
+        ("[data-replica=catalogB] .share", "0% of reads"),
+    ];
+    // That takes ten seconds, in which a supervisor would have restarted orderA.
+    shows_at_once(&browser, &shares).await;
+    press("start", "orderA").await;
+    browser.wait_for_text("orderA is back. It caught up on").await;
+    press("on", "false").await;
+    browser.wait_for_text("Sample traffic stopped.").await;
+    browser.assert_accessible("desk-demo").await;
+}
