@@ -33,8 +33,8 @@ texts! {
         hits: en "hits", de "Treffer";
         cache_reads(rate): en "of {rate} reads a second", de "von {rate} Abfragen je Sekunde";
         cache_misses: en "for cache misses and refreshes", de "zum Füllen und Auffrischen des Zwischenspeichers";
-        from_frontend: en "from the frontend", de "vom Frontend";
-        from_orders: en "from the order replicas", de "von den Bestell-Programmen";
+        sent_by_frontend: en "from the frontend", de "vom Frontend";
+        sent_by_orders: en "from the order replicas", de "von den Bestell-Programmen";
         cart_replicas: en "Cart replicas", de "Warenkorb-Programme";
         nothing_asked: en "No requests", de "Keine Anfragen";
         quorum: en "Quorum", de "Quorum";
