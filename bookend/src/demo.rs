@@ -1,6 +1,6 @@
 //! `bookend demo`: a temporary shop with sample traffic, whose **System** page can stop, kill and start its replicas.
 //!
-//! The directory [`Paths::demo`](cluster::Paths::demo) gives the frontend those controls. The replicas have no supervisors, so a killed
+//! The file [`Paths::demo`](cluster::Paths::demo) gives the frontend those controls. The replicas have no supervisors, so a killed
 //! one stays down.
 
 mod traffic;
@@ -34,7 +34,8 @@ async fn open_and_send_traffic(shop: &mut Shop) -> Result<ExitCode, Fatal> {
     shop.unset = TemporaryShop::INHERITED_SETTINGS.as_slice();
     shop.stripe_api_url = None;
     shop.inherited.insert("RUST_LOG".into(), LOG_FILTER.into());
-    fs::create_dir_all(shop.paths.demo()).map_err(failed_at(&shop.paths.demo()))?;
+    fs::create_dir_all(shop.paths.root()).map_err(failed_at(shop.paths.root()))?;
+    fs::write(shop.paths.demo(), "").map_err(failed_at(&shop.paths.demo()))?;
     start::open(shop, &Start { supervise: Supervision::Off, opening_stock: None, only: Vec::new() }, Opener::Up)
         .await?;
 
@@ -43,6 +44,8 @@ async fn open_and_send_traffic(shop: &mut Shop) -> Result<ExitCode, Fatal> {
     let secrets = Secrets::open(shop.paths.root()).map_err(failed)?;
     let (url, token) = (frontend.url(), secrets.operator.expose());
     let traffic = traffic::Traffic::prepare(shop, &roster, &url, token).await?;
+    // Cookies ignore ports. Under the real shop's host name, those of the demo would replace the real ones.
+    let url = url.replacen("127.0.0.1", "localhost", 1);
     say(
         "\nThis is a temporary shop with sample traffic. Open this link to watch it, and to stop or kill its replicas:",
     );

@@ -96,14 +96,14 @@ impl Paths {
         self.root.join("rehearsal")
     }
 
-    /// Returns the directory that marks the temporary shop of `bookend demo`.
+    /// Returns the file that marks the temporary shop of `bookend demo`.
     pub fn demo(&self) -> PathBuf {
-        self.root.join("demo")
+        self.root.join("created-by-bookend-demo")
     }
 
     /// Returns the file that exists while the sample traffic of a demo is switched off.
     pub fn demo_pause(&self) -> PathBuf {
-        self.demo().join("traffic-paused")
+        self.root.join("sample-traffic-paused")
     }
 }
 

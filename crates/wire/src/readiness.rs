@@ -27,6 +27,7 @@ pub struct JournalDetail {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub database_fails: bool,
     /// The pushes that it has received in the last ten seconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub recent_pushes: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub catch_up: Option<CatchUp>,
@@ -57,6 +58,7 @@ pub struct CatalogDetail {
     /// Number of titles in the shop.
     pub titles: Option<u64>,
     /// The sales that it has made in the last ten seconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub recent_sales: Option<u64>,
     /// The state of its search index, as text.
     pub search: String,

@@ -35,7 +35,7 @@ impl Demo {
     /// Returns `None` unless `bookend demo` has made this shop, and no other machine can reach it.
     pub fn find(paths: &Paths, members: &[Member], has_public_address: bool) -> Option<Self> {
         let is_local = members.iter().all(|member| matches!(member.host, Host::Ip(ip) if ip.is_loopback()));
-        (is_local && !has_public_address && paths.demo().is_dir()).then(|| Self { pause_file: paths.demo_pause() })
+        (is_local && !has_public_address && paths.demo().is_file()).then(|| Self { pause_file: paths.demo_pause() })
     }
 
     pub(crate) fn has_traffic(&self) -> bool {
@@ -152,7 +152,7 @@ mod tests {
             Demo::find(&paths, &[member], has_public_address).is_some()
         };
         assert!(!is_demo([127, 0, 0, 1], false));
-        std::fs::create_dir(paths.demo()).expect("created");
+        std::fs::write(paths.demo(), "").expect("created");
         let found = [is_demo([127, 0, 0, 1], false), is_demo([127, 0, 0, 1], true), is_demo([0, 0, 0, 0], false)];
         assert_eq!(found, [true, false, false]);
     }

@@ -93,7 +93,10 @@ impl Overview {
         let (catalogs, orders) = (system.clients.catalogs.fleet(), system.clients.orders.fleet());
         let reports_outage =
             |seen: &serve::Seen| seen.state == State::Ready && CatalogDetail::reports_outage(&seen.detail);
+        let (carts, size) = (system.clients.objects.fleet().view(), system.clients.objects.quorum_size());
+        let absent_carts = carts.iter().filter(|seen| seen.state != State::Ready).count();
         let state = ShopState {
+            lacks_quorum: !system.shares_database && absent_carts > size.holders.saturating_sub(size.needed),
             replicas: map.conditions(),
             misses_copies: catalogs.view().iter().any(reports_outage),
             recent_failures: system.shop.buying.checkout.purchases.failed.read().recent,

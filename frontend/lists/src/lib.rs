@@ -95,6 +95,11 @@ fn is_deleted(object: &Object) -> bool {
     matches!(object, Object::Counters(map) if map.count(DELETED) > 0)
 }
 
+/// Checks that a client's edit has not added the mark.
+fn reject_deletion_mark(object: &Object) -> Result<(), ListError> {
+    if is_deleted(object) { Err(ListError::Wrong(format!("items: the name {DELETED} is reserved"))) } else { Ok(()) }
+}
+
 /// Returns the map of a list for a change.
 fn map_unless_deleted(object: &mut Object) -> Result<&mut CounterMap, ListError> {
     if is_deleted(object) { Err(ListError::Unknown) } else { Ok(counters(object)?) }
@@ -197,6 +202,7 @@ impl Lists {
             object
                 .put(author.actor, &context, &put.object, author.stamp)
                 .map_err(|error| ListError::Wrong(error.to_string()))?;
+            reject_deletion_mark(object)?;
             object.fits(&LIST_LIMITS).map_err(|error| ListError::Wrong(error.to_string()))
         };
         let Changed { object, acks, .. } = self.objects.change(&key(id), empty_map, edit).await?;
@@ -219,10 +225,11 @@ impl Lists {
             None => (there, true, 0),
             Some(delta) => {
                 let edit = |object: &mut Object, _: Author| {
-                    if counters(object)?.version().is_empty() {
+                    if map_unless_deleted(object)?.version().is_empty() {
                         limit_new_objects()?;
                     }
                     sync::take(counters(object)?, delta)?;
+                    reject_deletion_mark(object)?;
                     object.fits(&LIST_LIMITS).map_err(|error| ListError::Wrong(error.to_string()))
                 };
                 match self.objects.change(&key(id), empty_map, edit).await {

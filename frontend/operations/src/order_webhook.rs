@@ -19,7 +19,6 @@ use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
 use serve::clock;
 use shop::Shop;
 use shop::order_reader::webhook_cursor::WebhookPosition;
-use shop::system::restore_notice::RestoreNotice;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -128,9 +127,10 @@ impl OrderWebhook {
             Some(position) => position.clone(),
             None => sender.position.insert(self.load_position().await?).clone(),
         };
-        if let Some(restore) = self.restore().filter(|restore| position.restore_ms != Some(restore.at_ms)) {
+        if let Some(restore) = self.unannounced_restore(&position) {
             self.send(&sender.settings, &Message::from_restore(restore)).await?;
             self.failure.send_replace(None);
+            sender.failures = 0;
             let next = WebhookPosition { restore_ms: Some(restore.at_ms), ..position };
             self.shop.webhook_cursor.store(sender.position.insert(next)).await?;
             return Ok(true);
@@ -149,7 +149,7 @@ impl OrderWebhook {
         let next = WebhookPosition {
             cursor: changes.cursor,
             skip_before_ms: position.skip_before_ms.filter(|_| changes.has_more),
-            restore_ms: position.restore_ms,
+            restore_ms: Some(self.shop.system.restore.as_ref().map_or(0, |notice| notice.restore().at_ms)),
         };
         if next != position {
             sender.delivered.clear();
@@ -159,9 +159,11 @@ impl OrderWebhook {
         Ok(changes.has_more)
     }
 
-    /// Returns the last restore, unless it is so long ago that a new receiver need not hear of it.
-    fn restore(&self) -> Option<Restore> {
-        self.shop.system.restore.as_ref().filter(|notice| notice.is_recent()).map(RestoreNotice::restore)
+    /// A position of 0.6, or of a new address, doesn't say what the receiver has heard. Then a restore is news until staff dismiss it.
+    fn unannounced_restore(&self, position: &WebhookPosition) -> Option<Restore> {
+        let notice = self.shop.system.restore.as_ref()?;
+        let is_news = position.restore_ms.map_or_else(|| notice.is_open(), |at_ms| at_ms != notice.restore().at_ms);
+        is_news.then(|| notice.restore())
     }
 
     async fn load_position(&self) -> Result<WebhookPosition, Problem> {

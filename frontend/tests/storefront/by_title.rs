@@ -179,19 +179,21 @@ async fn a_stored_cart_keeps_what_others_changed_since_it_was_read() {
     assert_eq!((created.status, &created.json()["user"]["cart"]), (201, &json!({FIRST: 2})), "{}", created.body);
     let context = created.json()["user"]["context"].clone();
     ada.calls(Method::POST, "/api/insert", Some(item(EMAIL, SECOND))).await;
+    ada.calls(Method::POST, "/api/insert", Some(item(EMAIL, FIRST))).await;
 
-    let three = json!({"email": EMAIL, "cart": {FIRST: 3}, "context": context});
+    let mut three = created.json()["user"].clone();
+    three["cart"][FIRST] = json!(3);
     for _ in 0..2 {
         let stored = ada.calls(Method::POST, "/user", Some(three.clone())).await;
         assert_eq!(
             (stored.status, &stored.json()["user"]["cart"]),
-            (200, &json!({FIRST: 3, SECOND: 1})),
+            (200, &json!({FIRST: 4, SECOND: 1})),
             "{}",
             stored.body
         );
     }
     let emptied = ada.calls(Method::POST, "/user", Some(json!({"email": EMAIL, "cart": {}, "version": context}))).await;
-    assert_eq!(emptied.json()["user"]["cart"], json!({FIRST: 1, SECOND: 1}), "it removes the two that it had seen");
+    assert_eq!(emptied.json()["user"]["cart"], json!({FIRST: 2, SECOND: 1}), "it removes the two that it had seen");
 
     let before = ada.lists(EMAIL).await;
     for (body, status) in [
@@ -214,7 +216,6 @@ async fn old_clients_may_send_numbers_as_names_and_call_an_id_item_num() {
     };
     assert_eq!(post("/api/insert", json!({"userid": 7, "item_name": FIRST})).await.status, 200);
     assert_eq!(post("/api/list_all", json!({"userid": "7"})).await.json()["response"][0]["name"], FIRST);
-    assert_eq!(post("/api/list_category", json!({"category": 3})).await.json()["response"], json!([]));
     assert_eq!(stage.get("/lookup?itemNum=1").await.json()["item"][0]["title"], FIRST);
     assert_eq!(post("/buy", json!({"itemNum": 1})).await.status, 200);
     assert_eq!(post("/buy", json!({"itemNum": 1, "id": 2})).await.status, 422);

@@ -45,7 +45,7 @@ async fn the_page_shows_the_rates_shares_and_events_of_its_client(engine: Engine
     }
     let figures = [
         (".requests", "2.4 requests a second"),
-        (".purchases", "Purchases: 4 sold, 0 failed"),
+        (".purchases", "Purchases: 4 succeeded, 0 failed"),
         (".turns", "A B A B"),
         (".buy b", "0.4/s"),
         (".sell b", "0.4/s"),
@@ -61,7 +61,7 @@ async fn the_page_shows_the_rates_shares_and_events_of_its_client(engine: Engine
     for _ in 0..3 {
         customer.buys(1, 1).await.expect("sold");
     }
-    let outage = "orderA became unavailable. Purchases since then: 3 sold, 0 failed.";
+    let outage = "orderA became unavailable. Purchases since then: 3 succeeded, 0 failed.";
     shows_at_once(&browser, &[(".system-events p", outage), (".orders .link b", "orderA is 3 entries behind")]).await;
     browser.assert_accessible("desk-system").await;
     shop.restart("orderA").await;

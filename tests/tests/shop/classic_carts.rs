@@ -69,6 +69,8 @@ async fn category_lookup_in_carts_survives_one_dead_replica() {
     line(&bob, "/api/insert", &bob_id, &title).await.has_status(200);
     line(&bob, "/api/insert", &bob_id, &other).await.has_status(200);
     assert_eq!(names(&of_category(&shop, &category).await, ""), both);
+    let by_number = operator(&shop, Method::POST, "/api/list_category", Some(json!({"category": 3}))).await;
+    assert_eq!(names(&by_number, ""), BTreeSet::new());
     for name in CARTS {
         shop.kill(name).await;
         assert_eq!(names(&of_category(&shop, &category).await, ""), both, "without {name}");

@@ -84,6 +84,9 @@ pub struct StoreUser {
     /// The version of the cart that was read.
     #[serde(default, alias = "version")]
     pub context: Option<String>,
+    /// It is ignored, so that a client can send back the whole user that it has read.
+    #[serde(default)]
+    pub userid: Option<String>,
 }
 
 /// All titles, or a page of them.

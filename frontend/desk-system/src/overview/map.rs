@@ -121,26 +121,54 @@ impl Node {
     }
 }
 
+/// Returns how many entries a replica lacks, according to the `reports` of those that answer.
+fn count_missing(seen: &Seen, reports: &[JournalDetail]) -> u64 {
+    let lag = reports.iter().filter_map(|report| report.lag.as_ref()?.get(seen.member.name.as_str())).sum();
+    if report(seen).is_some() {
+        return lag;
+    }
+    // A peer that has started since this one went away knows nothing of it, and reports its whole journal as missing.
+    let own = JournalDetail::from_json(&seen.detail).heads;
+    let beyond = |report: &JournalDetail| -> u64 {
+        report.heads.iter().map(|(actor, seq)| seq.saturating_sub(own.get(actor).copied().unwrap_or(0))).sum()
+    };
+    if own.is_empty() { 0 } else { reports.iter().map(beyond).max().unwrap_or(0).min(lag) }
+}
+
 impl Link {
     fn new(texts: Texts, pair: [&Seen; 2], tier: &[Seen]) -> Self {
         let words = texts.desk_overview();
         let reports: Vec<JournalDetail> = tier.iter().filter_map(report).map(|detail| detail.journal).collect();
-        let behind = |seen: &Seen| {
-            let name = seen.member.name.as_str();
-            let entries: u64 = reports.iter().filter_map(|report| report.lag.as_ref()?.get(name)).sum();
-            (entries > 0).then(|| words.is_behind(entries, name))
-        };
-        let lags: Vec<String> = pair.into_iter().filter_map(behind).collect();
+        let missing = pair.map(|seen| count_missing(seen, &reports));
         let pushes = pair.map(|seen| report(seen)?.journal.recent_pushes);
-        let (tone, state) = match pushes {
-            [Some(_), Some(_)] if lags.is_empty() => ("good", words.in_sync().into()),
-            [Some(_), Some(_)] => ("good", lags.join(", ")),
-            _ if lags.is_empty() => ("wait away", words.no_contact().into()),
-            _ => ("wait away", lags.join(", ")),
+        let lags = pair.iter().zip(missing).filter(|(_, entries)| *entries > 0);
+        let lags: Vec<String> = lags.map(|(seen, entries)| words.is_behind(entries, &seen.member.name)).collect();
+        // Both may answer this frontend, and still not reach each other.
+        let is_split = pair.iter().all(|seen| report(seen).is_some_and(|detail| detail.misses_peer))
+            && reports.len() == tier.len();
+        let is_stuck = missing.iter().zip(pushes).any(|(entries, pushes)| *entries > 0 && pushes == Some(0));
+        let has_contact = !pushes.contains(&None) && !is_split;
+        let state = match (lags.is_empty(), has_contact) {
+            (true, true) => words.in_sync().into(),
+            (true, false) => words.no_contact().into(),
+            (false, _) => lags.join(", "),
         };
         let rates = pushes[0].zip(pushes[1]).map(|(up, down)| words.pushes(rate(texts, down), rate(texts, up)));
-        Self { tone, state, rates: rates.unwrap_or_default() }
+        Self {
+            tone: if has_contact && !is_stuck { "good" } else { "wait away" },
+            state,
+            rates: rates.unwrap_or_default(),
+        }
     }
+}
+
+/// Returns the rate of all sales. It is unknown while the window has the last sales of a catalog that can't report them any more.
+fn sell_rate(texts: Texts, catalogs: &[Seen]) -> String {
+    let has_just_left = |seen: &Seen| report(seen).is_none() && clock::now_ms() < seen.since_ms + WINDOW_S * 1000;
+    if catalogs.iter().any(has_just_left) {
+        return "–".into();
+    }
+    rate(texts, catalogs.iter().filter_map(|seen| report(seen)?.recent_sales).sum())
 }
 
 /// Returns the catalogs or the order replicas, with their shares of what this frontend has asked for.
@@ -221,7 +249,7 @@ impl Map {
             catalogs: paired_nodes(texts, &catalogs, &reads, events),
             carts: carts.iter().map(cart).collect(),
             buy_rate: rate(texts, recent_sum(&purchases)),
-            sell_rate: rate(texts, catalogs.iter().filter_map(|seen| report(seen)?.recent_sales).sum()),
+            sell_rate: sell_rate(texts, &catalogs),
             read_rate: rate(texts, recent_sum(&reads)),
             object_rate: rate(texts, work.values().map(|work| work.recent_answers).sum()),
         }

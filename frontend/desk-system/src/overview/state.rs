@@ -46,6 +46,8 @@ pub(super) struct ShopState {
     pub(super) replicas: Vec<(ReplicaName, Condition)>,
     /// Whether a catalog that is up can't reach the copies of another one.
     pub(super) misses_copies: bool,
+    /// Whether so many cart replicas are away that some objects have no quorum.
+    pub(super) lacks_quorum: bool,
     pub(super) recent_failures: u64,
 }
 
@@ -70,6 +72,7 @@ impl ShopState {
             () if self.recent_failures > 0 => ("bad", words.some_fail()),
             () if self.lacks(Tier::Cart) => ("wait", words.sells_without_carts()),
             () if self.misses_copies => ("wait", words.sells_some()),
+            () if self.lacks_quorum => ("wait", words.sells_without_quorum()),
             () => ("good", words.sells_as_usual()),
         };
         let detail = |(name, condition): &(ReplicaName, Condition)| match condition {
@@ -94,7 +97,8 @@ mod tests {
             (name.parse().expect("a name"), condition)
         };
         let replicas = ["orderA", "orderB", "catalogA", "catalogB"].map(replica).into();
-        let summary = ShopState { replicas, misses_copies, recent_failures }.summary(text::ENGLISH);
+        let summary =
+            ShopState { replicas, misses_copies, lacks_quorum: false, recent_failures }.summary(text::ENGLISH);
         format!("{} {}", summary.sentence, summary.details)
     }
 

@@ -19,7 +19,7 @@ mod purchase;
 mod refill;
 mod snapshot;
 
-pub use by_title::{LineChange, read_version};
+pub use by_title::read_version;
 pub use checkout::{CartPurchase, CheckoutError, basket_problem};
 pub use merge::{CartMerge, MergedTitle};
 pub use refill::Refill;

@@ -102,6 +102,7 @@ pub struct Checkout {
 /// How the purchases at this frontend have ended.
 #[derive(Default)]
 pub struct PurchaseCounters {
+    /// Those that were answered with an order, which a repeated request is too.
     pub sold: RecentCounter,
     /// Those that the shop could not decide. A book that is sold out is no failure.
     pub failed: RecentCounter,
@@ -278,6 +279,7 @@ impl Checkout {
     }
 
     fn unknown_price(&self, order: OrderId) -> PurchaseError {
+        self.purchases.failed.increment();
         self.orders.unsent_purchase_error(order, PurchaseError::Unreachable("a price is not known".into()))
     }
 

@@ -13,7 +13,7 @@ pub struct WebhookPosition {
     pub cursor: ChangeCursor,
     /// Until the cursor has first reached the end, orders that have not changed since this time are skipped. Unix milliseconds.
     pub skip_before_ms: Option<u64>,
-    /// The time of the last restore of which the receiver has heard.
+    /// The time of the last restore of which the receiver has heard; 0 if there was none.
     pub restore_ms: Option<u64>,
 }
 

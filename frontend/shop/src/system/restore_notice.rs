@@ -67,7 +67,7 @@ impl RestoreNotice {
     }
 
     /// Whether an administrator has yet to dismiss it. A rehearsal shows no notice.
-    pub(crate) fn is_open(&self) -> bool {
+    pub fn is_open(&self) -> bool {
         self.is_dismissed(self.restore) != Some(true) && !self.settings.current().is_rehearsal()
     }
 

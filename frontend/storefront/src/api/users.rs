@@ -11,13 +11,13 @@ use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::account::Email;
 use domain::sale::Basket;
-use domain::{Buyer, NotValid, Problem};
+use domain::{Buyer, NotValid, Problem, Quantity};
 use public_api::classic::carts::{ListedUser, StoreUser, User, UserState, Users};
 use serve::params::Params;
 use serve::{ClassicRefusal, Operator, input, intent};
 use session::Session;
 use shop::Shop;
-use shop::buying::cart::{LineChange, read_version};
+use shop::buying::cart::read_version;
 use std::collections::BTreeMap;
 use web::visitor;
 
@@ -33,7 +33,7 @@ pub(super) async fn create(
     body: Bytes,
 ) -> Result<HttpResponse, actix_web::Error> {
     let params = read_params(&request, &body, &["email"])?;
-    create_with_cart(&shop, &request, email(&params)?, &[]).await
+    create_with_cart(&shop, &request, email(&params)?, &BTreeMap::new()).await
 }
 
 /// Creates a user, or stores the changes that the client has made to the cart that it read.
@@ -42,7 +42,7 @@ pub(super) async fn store(
     request: HttpRequest,
     given: input::Json<StoreUser>,
 ) -> Result<HttpResponse, actix_web::Error> {
-    let StoreUser { email, cart, context } = given.into_inner();
+    let StoreUser { email, cart, context, .. } = given.into_inner();
     let carts = &shop.buying.carts;
     let cart = match (cart, &context) {
         (Some(cart), _) if cart.len() <= Basket::MAX_LINES => cart,
@@ -54,17 +54,16 @@ pub(super) async fn store(
             .into());
         }
         (None, Some(_)) => return Err(ClassicRefusal(Problem::missing("cart", "cart is missing.")).into()),
-        (None, None) => return create_with_cart(&shop, &request, email, &[]).await,
+        (None, None) => return create_with_cart(&shop, &request, email, &BTreeMap::new()).await,
     };
     let Some(context) = context.filter(|context| !context.is_empty()) else {
-        let changes = carts.changes(&[], &cart, &session::Seen::default()).await.map_err(refused)?;
-        return create_with_cart(&shop, &request, email, &changes).await;
+        return create_with_cart(&shop, &request, email, &cart).await;
     };
     let whose = whose(&shop, &request, email.as_str()).await?;
     let read = read_version(&whose.owner, &context, &shop.buying.contexts).map_err(ClassicRefusal)?;
     let changes = carts.changes(&read, &cart, &whose.seen()).await.map_err(refused)?;
     whose.fills(&shop, &request)?;
-    carts.apply(&whose.owner, &changes).await.map_err(refused)?;
+    carts.apply(&whose.owner, &context, &changes).await.map_err(refused)?;
     Ok(show_cart(&shop, &request, email, &whose).await?)
 }
 
@@ -72,13 +71,15 @@ async fn create_with_cart(
     shop: &Shop,
     request: &HttpRequest,
     email: Email,
-    cart: &[LineChange],
+    cart: &BTreeMap<String, Quantity>,
 ) -> Result<HttpResponse, actix_web::Error> {
     let operator = is_operator(request).await?;
     if !operator {
         intent::reject_cross_site(request).map_err(ClassicRefusal)?;
         visitor::limit_new_objects(request, shop).map_err(|error| ClassicRefusal(error.into()))?;
     }
+    let changes =
+        shop.buying.carts.changes(&BTreeMap::new(), cart, &session::Seen::default()).await.map_err(refused)?;
     let member = shop.people.accounts.sign_up(email.clone(), None).await.map_err(ClassicRefusal::from)?;
     let session = match visitor::session(request, &shop.people.signer).filter(|_| !operator) {
         Some(session) => session.signed_in(session::new_id(), member),
@@ -86,7 +87,7 @@ async fn create_with_cart(
     };
     let (session, _) = shop.buying.carts.joined(session, member.since_s).await;
     // The account exists now, and its creator needs the cookie. The response shows what the cart has.
-    if let Err(error) = shop.buying.carts.apply(&session.buyer(), cart).await {
+    if let Err(error) = shop.buying.carts.apply(&session.buyer(), "", &changes).await {
         tracing::warn!(%error, "the cart of a new user was not stored");
     }
     let answer = private(StatusCode::CREATED, &User::found(201, state(shop, email, &session.buyer()).await?));

@@ -209,6 +209,8 @@ async fn load_entries(shop: &Shop, texts: Texts, lists: Vec<Uuid>) -> Vec<OwnLis
     let read = |id: Uuid| async move {
         let sheet = shop.buying.lists.state(id).await.map(|state| Sheet::from_map(&state)).ok();
         let name = sheet.as_ref().map(|sheet| sheet.name.clone()).filter(|name| !name.is_empty());
+        let is_deleted = sheet.is_none() && shop.buying.lists.is_deleted(id).await;
+        let name = name.or_else(|| is_deleted.then(|| texts.lists().deleted_list().to_owned()));
         OwnListEntry {
             id: id.to_string(),
             name: name.unwrap_or_else(|| texts.scripts().unnamed().to_owned()),

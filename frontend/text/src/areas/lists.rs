@@ -4,6 +4,7 @@ use crate::macros::texts;
 
 texts! {
     lists: ListTexts {
+        deleted_list: en "Deleted list", de "Gelöschte Liste";
         wish_list: en "Wish list", de "Wunschliste";
         reading_list: en "Reading list", de "Leseliste";
         gift_list: en "Gift list", de "Geschenkliste";

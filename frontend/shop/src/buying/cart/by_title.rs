@@ -1,7 +1,7 @@
 //! Carts for the classic cart APIs, which identify books by title.
 
 use super::{CartError, Carts, key, put_in, put_units_in};
-use crdt::Object;
+use crdt::{CounterMap, Object};
 use domain::{Buyer, ItemId, Money, Problem, ProblemKind, Quantity};
 use public_api::classic::carts::InCart;
 use public_api::v1::Cart;
@@ -12,6 +12,11 @@ use std::iter::once;
 use std::sync::Arc;
 use tier_clients::cache::Book;
 use tier_clients::objects::{Author, counters};
+
+/// Maximum lines of a version. Merged carts can have more than an order.
+const MAX_READ_LINES: usize = 4 * domain::sale::Basket::MAX_LINES;
+/// The field of a line that identifies the last [`LineChange`].
+const LAST_CHANGE: &str = "last_change";
 
 #[derive(Clone, Debug)]
 pub struct ByTitle {
@@ -29,10 +34,23 @@ pub struct LineChange {
 }
 
 impl LineChange {
-    /// Returns the new quantity, if the cart now has `current` copies. Others may have changed the line too, or a checkout may have
-    /// taken it, so only the difference applies. A request that is sent again finds its own result, and changes nothing.
-    fn quantity(&self, current: i64) -> i64 {
-        if current == self.after { current } else { (current + self.after - self.before).max(0) }
+    /// Adds the difference to the line, which others may have changed too, or a checkout may have taken. The line remembers the last
+    /// change by the `version` that it was based on, so that a repeated request adds nothing.
+    fn apply(&self, cart: &mut CounterMap, author: Author, version: &str) -> Result<(), CartError> {
+        let name = self.book.id().to_string();
+        let mark = blake3::hash(format!("{version} {}", self.after).as_bytes()).to_hex()[..16].to_owned();
+        if cart.field(&name, LAST_CHANGE) == Some(mark.as_str()) {
+            return Ok(());
+        }
+        match (self.after - self.before).max(-cart.count(&name)) {
+            0 => (),
+            more @ 1.. => put_units_in(cart, author, self.book.state(), more)?,
+            fewer => drop(cart.add(author.actor, &name, fewer)?),
+        }
+        if cart.count(&name) > 0 {
+            cart.set(author.actor, &name, LAST_CHANGE, &mark, author.stamp)?;
+        }
+        Ok(())
     }
 }
 
@@ -40,13 +58,13 @@ impl LineChange {
 ///
 /// # Errors
 /// If it is not such a version.
-pub fn read_version(buyer: &Buyer, version: &str, contexts: &Contexts) -> Result<Vec<(ItemId, u16)>, Problem> {
+pub fn read_version(buyer: &Buyer, version: &str, contexts: &Contexts) -> Result<BTreeMap<ItemId, u16>, Problem> {
     let mut parts = version.split('~');
     let is_own = contexts.open(&key(buyer), parts.next().unwrap_or_default()).is_ok();
     let line = |part: &str| part.split_once('x').and_then(|(item, count)| item.parse().ok().zip(count.parse().ok()));
-    let lines: Option<Vec<_>> = parts.map(line).collect();
+    let lines: Option<BTreeMap<_, _>> = parts.map(line).collect();
     lines
-        .filter(|_| is_own)
+        .filter(|lines| is_own && lines.len() <= MAX_READ_LINES)
         .ok_or_else(|| Problem::invalid("context", "context: send it as GET /user has returned it for this user."))
 }
 
@@ -90,7 +108,7 @@ impl Carts {
     /// [`CartError::Book`] if a title is unknown, or if copies of one that is sold out are added.
     pub async fn changes(
         &self,
-        read: &[(ItemId, u16)],
+        read: &BTreeMap<ItemId, u16>,
         cart: &BTreeMap<String, Quantity>,
         seen: &Seen,
     ) -> Result<Vec<LineChange>, CartError> {
@@ -124,19 +142,11 @@ impl Carts {
         Ok(changes)
     }
 
-    /// Applies these changes to a cart: all or none.
-    pub async fn apply(&self, buyer: &Buyer, changes: &[LineChange]) -> Result<(), CartError> {
+    /// Applies the changes that a client has made to this `version` of a cart: all or none.
+    pub async fn apply(&self, buyer: &Buyer, version: &str, changes: &[LineChange]) -> Result<(), CartError> {
         let edit = |object: &mut Object, author: Author| {
             let cart = counters(object)?;
-            for change in changes {
-                let name = change.book.id().to_string();
-                match change.quantity(cart.count(&name)) - cart.count(&name) {
-                    0 => (),
-                    more @ 1.. => put_units_in(cart, author, change.book.state(), more)?,
-                    fewer => drop(cart.add(author.actor, &name, fewer)?),
-                }
-            }
-            Ok(())
+            changes.iter().try_for_each(|change| change.apply(cart, author, version))
         };
         if changes.is_empty() { Ok(()) } else { self.changed(buyer, edit).await.map(drop) }
     }

@@ -136,7 +136,7 @@ fn json_only(schema: ObjectBuilder, example: Value, description: &str) -> Reques
 
 pub(in crate::api) fn store_user() -> Described {
     let schema = object(&[("email", reference::<Email>())]).property("cart", titles());
-    let schema = ["context", "version"]
+    let schema = ["context", "version", "userid"]
         .into_iter()
         .fold(schema, |schema, name| schema.property(name, ObjectBuilder::new().schema_type(Type::String)));
     let example = json!({"email": EMAIL, "cart": {TITLE: 3}, "context": ada(200).user.context});

@@ -9,6 +9,9 @@ texts! {
         sells_without_carts:
             en "The shop is selling, but without carts and accounts.",
             de "Der Shop verkauft, aber ohne Warenkörbe und Konten.";
+        sells_without_quorum:
+            en "The shop is selling, but carts and accounts have no quorum.",
+            de "Der Shop verkauft, aber Warenkörbe und Konten haben kein Quorum.";
         some_fail: en "Some purchases are failing.", de "Einige Käufe schlagen fehl.";
         cannot_sell: en "The shop can’t sell.", de "Der Shop kann nicht verkaufen.";
         is_not_ready(name): en "{name} isn’t ready.", de "{name} ist nicht bereit.";
@@ -27,7 +30,7 @@ texts! {
         requests_a_second: en "requests a second", de "Anfragen je Sekunde";
         other_frontends: en "Other frontends have their own figures:", de "Weitere Frontends haben eigene Zahlen:";
         round_robin: en "Round robin", de "Reihum (Round Robin)";
-        purchases(sold, failed): en "Purchases: {sold} sold, {failed} failed", de "Käufe: {sold} erfolgreich, {failed} gescheitert";
+        purchases(sold, failed): en "Purchases: {sold} succeeded, {failed} failed", de "Käufe: {sold} erfolgreich, {failed} gescheitert";
         last_purchases: en "The latest went to", de "Die letzten gingen an";
         cache: en "Cache", de "Zwischenspeicher";
         hits: en "hits", de "Treffer";
@@ -91,10 +94,10 @@ texts! {
         was_killed(name): en "{name} was killed.", de "{name} wurde abgebrochen.";
         went_away(name): en "{name} became unavailable.", de "{name} war nicht mehr erreichbar.";
         purchases_since(sold, failed):
-            en "Purchases since then: {sold} sold, {failed} failed.",
+            en "Purchases since then: {sold} succeeded, {failed} failed.",
             de "Käufe seitdem: {sold} erfolgreich, {failed} gescheitert.";
         purchases_meanwhile(sold, failed):
-            en "Purchases while it was away: {sold} sold, {failed} failed.",
+            en "Purchases while it was away: {sold} succeeded, {failed} failed.",
             de "Käufe in dieser Zeit: {sold} erfolgreich, {failed} gescheitert.";
         is_back(name): en "{name} is back.", de "{name} ist zurück.";
         caught_up(entries, ms):
