@@ -111,8 +111,8 @@ fn print_request(id: &RequestId, files: &[PathBuf]) -> Result<(), Fatal> {
     let lines = request::follow(id.as_str(), &files.iter().map(read).collect::<Result<Vec<_>, Fatal>>()?);
     if lines.is_empty() {
         return Err(failed(format!(
-            "no log has a line about request {id}. Successful purchases are logged only in `bookend demo`, and in a shop that was \
-             opened with RUST_LOG=info,purchase=debug"
+            "no log has a line about request {id}. Check the id. Successful purchases are logged only in `bookend demo`, and in a \
+             shop that was opened with RUST_LOG=info,purchase=debug"
         )));
     }
     lines.iter().for_each(say);

@@ -20,7 +20,7 @@ if (picture && status && events) {
   let pressedMs = -Infinity;
   for (const press of ['pointerdown', 'keydown']) picture.addEventListener(press, () => (pressedMs = performance.now()));
   /** @param {Element} control */
-  const identify = (control) => ['href', 'name', 'value'].map((name) => control.getAttribute(name)).join();
+  const identify = (control) => control.id || ['href', 'name', 'value'].map((name) => control.getAttribute(name)).join();
   const stop = follow(events, ['picture', 'over'], ({ type, data }) => {
     if (type === 'picture' && picture.hasAttribute('data-every-second') && performance.now() - pressedMs < CLICK_MS) return;
     const at = document.activeElement;

@@ -19,11 +19,12 @@ use serve::input::Query;
 use std::path::PathBuf;
 use std::process::Stdio;
 use std::time::Duration;
+use tokio::time::timeout;
 use web::page::see_other;
 
 /// The address that signs in, with the operator's token as `token`.
 pub const SIGN_IN_PATH: &str = "/desk/demo/sign-in";
-/// Maximum wait until the probes have noticed what a command has done, so that the next page shows it.
+/// Maximum wait for a command, and then for the probes to notice what it has done, so that the next page shows it.
 const MAX_WAIT: Duration = Duration::from_secs(2);
 
 /// The proof that this shop is a demo.
@@ -86,22 +87,31 @@ async fn control_replica(
     if fleet.members().iter().all(|member| member.name != name) {
         return Err(unknown().into());
     }
+    // The anchor returns the keyboard's focus to the replica's button.
+    let page = see_other(&format!("/desk#control-{name}"));
     // The button may be on a page that was opened earlier.
     if cause.is_some() && fleet.is_gone(&name) {
-        return Ok(see_other("/desk"));
+        return Ok(page);
     }
     system.events().expect_outage(name.as_str(), cause.unwrap_or_default());
-    run(command, &name).await.inspect_err(|_| system.events().expect_outage(name.as_str(), Cause::Unknown))?;
-    if cause.is_some() {
-        let _ = tokio::time::timeout(MAX_WAIT, fleet.until_down(&name)).await;
-    } else {
-        fleet.until_ready(&name, MAX_WAIT).await;
+    // The command goes on without this request: a catalog that starts may have to wait for its peer.
+    let result = timeout(MAX_WAIT, tokio::spawn(run(command, name.clone()))).await;
+    let has_effect = match cause {
+        Some(_) => timeout(MAX_WAIT, fleet.until_down(&name)).await.is_ok(),
+        None => fleet.until_ready(&name, MAX_WAIT).await,
+    };
+    match result {
+        // The second command of a double click fails, because the first one has done the work.
+        Ok(Ok(Err(problem))) if !has_effect => {
+            system.events().expect_outage(name.as_str(), Cause::Unknown);
+            Err(problem.into())
+        }
+        _ => Ok(page),
     }
-    Ok(see_other("/desk"))
 }
 
 /// Runs a command of `bookend`, which finds the shop in the environment of this process.
-async fn run(arguments: &[&str], replica: &ReplicaName) -> Result<(), Problem> {
+async fn run(arguments: &[&str], replica: ReplicaName) -> Result<(), Problem> {
     let failure = |reason: &str| {
         Problem::uncertain(
             503,
@@ -135,7 +145,7 @@ async fn switch_traffic(
         result.map_err(|error| Problem::definite(500, ProblemKind::Internal, error.to_string()))?;
         system.events().add(clock::steady_ms(), "", event);
     }
-    Ok(see_other("/desk"))
+    Ok(see_other("/desk#traffic"))
 }
 
 #[cfg(test)]

@@ -70,7 +70,7 @@ impl From<ListError> for Problem {
             ListError::Unknown => Self::definite(
                 404,
                 ProblemKind::NoSuchList,
-                "There is no such list, or its replicas are not responding.",
+                "There is no such list. It may have been deleted, or its replicas may not be responding.",
             ),
             ListError::Wrong(error) => Self::named(error),
             ListError::Gap(error) => Self::invalid("delta", format!("delta: {error}.")),

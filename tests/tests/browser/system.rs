@@ -121,7 +121,10 @@ async fn a_demo_keeps_selling_while_its_page_stops_and_kills_replicas(engine: En
     };
     press("stop", "catalogB").await;
     browser.says(".system-state header p", "catalogB is stopped, and catalogA stands in for it.").await;
+    // The second click of a double click changes nothing.
     press("kill", "orderA").await;
+    let again = "document.querySelector('button[name=kill][value=orderA]')?.click()";
+    browser.runs_sync(again, &[]).await;
     browser.wait_for_text("orderA was killed. Purchases since then:").await;
     let shares = [
         (".system-state h2", "The shop is selling as usual."),
@@ -135,4 +138,12 @@ async fn a_demo_keeps_selling_while_its_page_stops_and_kills_replicas(engine: En
     press("on", "false").await;
     browser.wait_for_text("Sample traffic stopped.").await;
     browser.assert_accessible("desk-demo").await;
+
+    // catalogA has sold catalogB's copies, so catalogB can't be ready without it.
+    press("stop", "catalogA").await;
+    browser.wait_for_text("catalogA stopped.").await;
+    press("start", "catalogB").await;
+    browser.wait_for_text("catalogB isn’t ready: ").await;
+    press("start", "catalogA").await;
+    browser.says(".system-state h2", "The shop is selling as usual.").await;
 }

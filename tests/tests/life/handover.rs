@@ -172,7 +172,7 @@ async fn the_desk_tells_a_stop_from_a_crash() {
     let service = shop_with_singles().await;
     service.shop.stop("catalogB").await;
     service.desk.wait_for_text("/desk/today", &["catalogB is stopped, and catalogA stands in."]).await;
-    service.desk.wait_for_text("/desk/replicas", &["Stopped, and catalogA stands in"]).await;
+    service.desk.wait_for_text("/desk/replicas", &["Stopped (catalogA stands in)"]).await;
     service.shop.restart("catalogB").await;
     service.shop.kill("catalogB").await;
     service.desk.wait_for_text("/desk/today", &["These have to wait too", "gift cards"]).await;

@@ -37,6 +37,9 @@ fn the_commands_print_what_the_page_shows_with_curl() {
     let script: Vec<_> = steps.iter().map(|(command, _)| format!("printf %s '{SEPARATOR}'\n{command}\n")).collect();
     let mut sandbox = Command::new(repository().join("runme.sh"));
     sandbox.args(["sandbox", "--", "bash", "-c", &script.concat()]).current_dir(repository());
+    // The page opens its shop with this log level.
+    let level = page.split_once("\nRUST_LOG=").and_then(|(_, rest)| rest.split(' ').next()).expect("a log level");
+    sandbox.env("RUST_LOG", level);
     let output = sandbox.env("BIN_DIR", programs()).env("NO_PROXY", "*").output().expect("runme.sh can be run");
     let (stdout, stderr) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
 

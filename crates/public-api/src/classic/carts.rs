@@ -86,7 +86,7 @@ pub struct StoreUser {
     pub context: Option<String>,
     /// It is ignored, so that a client can send back the whole user that it has read.
     #[serde(default)]
-    pub userid: Option<String>,
+    pub userid: serde::de::IgnoredAny,
 }
 
 /// All titles, or a page of them.

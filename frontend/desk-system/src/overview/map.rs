@@ -101,7 +101,7 @@ impl Node {
                 if covered.is_empty() { texts.status().up().into() } else { words.stands_in().into() },
                 seen.uptime_ms.map(|uptime_ms| words.up_for(texts.duration(uptime_ms / 1000))).unwrap_or_default(),
             ),
-            Condition::NotReady => (texts.status().not_ready().into(), String::new()),
+            Condition::NotReady(_) => (texts.status().not_ready().into(), String::new()),
             Condition::HandedOver(_) => (words.stopped_for(since), words.handed_over().into()),
             Condition::Down(Cause::Stopped) => (words.stopped_for(since), String::new()),
             Condition::Down(Cause::Killed) => (words.killed_ago(since), String::new()),
@@ -162,13 +162,11 @@ impl Link {
     }
 }
 
-/// Returns the rate of all sales. It is unknown while the window has the last sales of a catalog that can't report them any more.
+/// Returns the rate of all sales. It is only a minimum while the window has the last sales of a catalog that can't report them any more.
 fn sell_rate(texts: Texts, catalogs: &[Seen]) -> String {
     let has_just_left = |seen: &Seen| report(seen).is_none() && clock::now_ms() < seen.since_ms + WINDOW_S * 1000;
-    if catalogs.iter().any(has_just_left) {
-        return "–".into();
-    }
-    rate(texts, catalogs.iter().filter_map(|seen| report(seen)?.recent_sales).sum())
+    let reported = rate(texts, catalogs.iter().filter_map(|seen| report(seen)?.recent_sales).sum());
+    if catalogs.iter().any(has_just_left) { format!("≥\u{a0}{reported}") } else { reported }
 }
 
 /// Returns the catalogs or the order replicas, with their shares of what this frontend has asked for.

@@ -9,8 +9,8 @@ use text::Texts;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Condition {
     Up,
-    /// It is starting or stopping.
-    NotReady,
+    /// It is starting or stopping, and may have given a reason.
+    NotReady(Option<String>),
     Down(Cause),
     /// It is stopped, and this catalog does its work.
     HandedOver(ReplicaName),
@@ -26,7 +26,8 @@ impl Condition {
         };
         match (&seen.state, stand_in_for(tier, name)) {
             (State::Ready, _) => Self::Up,
-            (State::NotReady(_) | State::Unknown, _) => Self::NotReady,
+            (State::NotReady(reason), _) => Self::NotReady(Some(reason.clone())),
+            (State::Unknown, _) => Self::NotReady(None),
             (State::Down(_), Some(stand_in)) => Self::HandedOver(stand_in.name.clone()),
             (State::Down(_), None) => Self::Down(events.iter().find_map(cause).unwrap_or_default()),
         }
@@ -35,7 +36,7 @@ impl Condition {
     pub(super) const fn tone(&self) -> &'static str {
         match self {
             Self::Up => "good",
-            Self::NotReady | Self::HandedOver(_) | Self::Down(Cause::Stopped) => "wait",
+            Self::NotReady(_) | Self::HandedOver(_) | Self::Down(Cause::Stopped) => "wait",
             Self::Down(Cause::Killed | Cause::Unknown) => "bad",
         }
     }
@@ -77,7 +78,8 @@ impl ShopState {
         };
         let detail = |(name, condition): &(ReplicaName, Condition)| match condition {
             Condition::Up => None,
-            Condition::NotReady => Some(words.is_not_ready(name)),
+            Condition::NotReady(None) => Some(words.is_not_ready(name)),
+            Condition::NotReady(Some(reason)) => Some(words.is_not_ready_because(name, reason.trim_end_matches('.'))),
             Condition::HandedOver(stand_in) => Some(words.has_stand_in(name, stand_in)),
             Condition::Down(_) if self.lacks(name.tier()) => Some(words.is_down(name)),
             Condition::Down(_) if name.tier() == Tier::Catalog && self.misses_copies => Some(words.holds_copies(name)),
@@ -105,7 +107,7 @@ mod tests {
     #[test]
     fn the_sentence_says_what_an_outage_means_for_customers() {
         assert_eq!(sentences(&[], false, 0), "The shop is selling as usual. ");
-        assert_eq!(sentences(&[], false, 1), "Some purchases are failing. ");
+        assert_eq!(sentences(&[], false, 1), "Some purchases have just failed. ");
         assert_eq!(
             sentences(&["orderA"], false, 0),
             "The shop is selling as usual. orderA is down, so requests skip it."

@@ -187,7 +187,7 @@ fn facts(texts: Texts, detail: &Value) -> Vec<String> {
             .filter(|(_, entries)| *entries > 0)
             .map(|(peer, entries)| status_texts.peer_lacks(entries, peer))
             .collect();
-        if behind.is_empty() {
+        if behind.is_empty() && !lag.is_empty() {
             facts.push(status_texts.in_sync().into());
         }
         facts.extend(behind);

@@ -69,17 +69,22 @@ pub(in crate::api) fn search() -> Described {
 }
 
 pub(in crate::api) fn lookup() -> Described {
-    Described::new(CLASSIC, "lookup", "Show a book", "Send the book's id in the query or in a JSON body.")
-        .takes([query("id", true, reference::<ItemId>(), "The book's id.", 1)])
-        .answers(200, "A list containing the book.", &one_item())
-        .refuses_classic(&[
-            (400, "id is missing: give the number of an item, such as id=1."),
-            (404, "Item with id 99 not found in the catalog server."),
-            TOO_LARGE,
-            UNREADABLE,
-            (422, "id is wrong: an item's id must be a whole number from 0 to 4294967295."),
-            UNAVAILABLE,
-        ])
+    Described::new(
+        CLASSIC,
+        "lookup",
+        "Show a book",
+        "Send the book's id in the query or in a JSON body, as `id` or `itemNum`.",
+    )
+    .takes([query("id", true, reference::<ItemId>(), "The book's id.", 1)])
+    .answers(200, "A list containing the book.", &one_item())
+    .refuses_classic(&[
+        (400, "id is missing: give the number of an item, such as id=1."),
+        (404, "Item with id 99 not found in the catalog server."),
+        TOO_LARGE,
+        UNREADABLE,
+        (422, "id is wrong: an item's id must be a whole number from 0 to 4294967295."),
+        UNAVAILABLE,
+    ])
 }
 
 fn bought(operation: Described) -> Described {

@@ -204,7 +204,11 @@ pub(in crate::api) fn show_list() -> Described {
         .takes([id("The list.", LIST)])
         .answers(200, "The list.", &List { object: on_the_list(), context: seen() })
         .refuses(&[
-            (404, ProblemKind::NoSuchList, "There is no such list, or its replicas are not responding."),
+            (
+                404,
+                ProblemKind::NoSuchList,
+                "There is no such list. It may have been deleted, or its replicas may not be responding.",
+            ),
             (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
             (422, ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
             NO_CARTS,
@@ -221,7 +225,11 @@ pub(in crate::api) fn delete_list() -> Described {
     .takes([id("The list.", LIST)])
     .answers(200, "Deleted, now or earlier.", &ListDeleted { id: written().id, acks: 2 })
     .refuses(&[
-        (404, ProblemKind::NoSuchList, "There is no such list, or its replicas are not responding."),
+        (
+            404,
+            ProblemKind::NoSuchList,
+            "There is no such list. It may have been deleted, or its replicas may not be responding.",
+        ),
         (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         (422, ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
         NO_CARTS,
@@ -270,7 +278,11 @@ pub(in crate::api) fn sync_list() -> Described {
     .answers(200, "The changes missing from the client's copy.", &synced)
     .refuses(&[
         (400, ProblemKind::BrokenJson, "The body is not JSON."),
-        (404, ProblemKind::NoSuchList, "There is no such list, or its replicas are not responding."),
+        (
+            404,
+            ProblemKind::NoSuchList,
+            "There is no such list. It may have been deleted, or its replicas may not be responding.",
+        ),
         (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
         (422, ProblemKind::Invalid, "delta: contains edits by other actors"),

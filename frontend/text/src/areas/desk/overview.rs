@@ -10,11 +10,12 @@ texts! {
             en "The shop is selling, but without carts and accounts.",
             de "Der Shop verkauft, aber ohne Warenkörbe und Konten.";
         sells_without_quorum:
-            en "The shop is selling, but carts and accounts have no quorum.",
-            de "Der Shop verkauft, aber Warenkörbe und Konten haben kein Quorum.";
-        some_fail: en "Some purchases are failing.", de "Einige Käufe schlagen fehl.";
+            en "The shop is selling. Carts have no quorum, so they are kept on fewer replicas.",
+            de "Der Shop verkauft. Warenkörbe haben kein Quorum und liegen auf weniger Serverprogrammen.";
+        some_fail: en "Some purchases have just failed.", de "Einige Käufe sind soeben gescheitert.";
         cannot_sell: en "The shop can’t sell.", de "Der Shop kann nicht verkaufen.";
         is_not_ready(name): en "{name} isn’t ready.", de "{name} ist nicht bereit.";
+        is_not_ready_because(name, reason): en "{name} isn’t ready: {reason}.", de "{name} ist nicht bereit: {reason}.";
         is_down(name): en "{name} is down.", de "{name} läuft nicht.";
         is_skipped(name): en "{name} is down, so requests skip it.", de "{name} läuft nicht und wird übersprungen.";
         holds_copies(name):
@@ -30,7 +31,7 @@ texts! {
         requests_a_second: en "requests a second", de "Anfragen je Sekunde";
         other_frontends: en "Other frontends have their own figures:", de "Weitere Frontends haben eigene Zahlen:";
         round_robin: en "Round robin", de "Reihum (Round Robin)";
-        purchases(sold, failed): en "Purchases: {sold} succeeded, {failed} failed", de "Käufe: {sold} erfolgreich, {failed} gescheitert";
+        purchases(sold, failed): en "Purchases: {sold} succeeded, {failed}\u{a0}failed", de "Käufe: {sold} erfolgreich, {failed}\u{a0}gescheitert";
         last_purchases: en "The latest went to", de "Die letzten gingen an";
         cache: en "Cache", de "Zwischenspeicher";
         hits: en "hits", de "Treffer";

@@ -62,7 +62,7 @@ texts! {
             en "Some copies are held by a catalog that isn’t responding. Start it again or repair its connection, and they are back on sale. No other catalog can take them over, because that one may still be selling them.",
             de "Einige Exemplare gehören zu einem Katalog, der nicht antwortet. Starten Sie ihn wieder oder reparieren Sie seine Verbindung, dann sind sie wieder im Verkauf. Da er sie vielleicht noch verkauft, darf das kein anderer Katalog.";
         not_responding: en "not responding", de "antwortet nicht";
-        stopped_with_stand_in(stand_in): en "Stopped, and {stand_in} stands in", de "Gestoppt, {stand_in} vertritt ihn";
+        stopped_with_stand_in(stand_in): en "Stopped ({stand_in} stands in)", de "Gestoppt ({stand_in} vertritt ihn)";
         catalog: en "Catalog", de "Katalog";
         units: en "Copies", de "Exemplare";
         titles: en "Titles", de "Titel";
