@@ -2,31 +2,8 @@
 // Adds and removes rows of the settings without a request, shows what a country proposes, and keeps entries from being lost.
 // Without this script, the buttons of rows send their form, and the proposals are filled in when it is saved.
 
-/** @type {Set<HTMLFormElement>} The forms with entries that are not saved. */
-const unsaved = new Set();
-
-/** @param {HTMLFormElement} form */
-function markUnsaved(form) {
-  unsaved.add(form);
-  form.querySelectorAll('[data-save]').forEach((button) => button.classList.add('primary'));
-  for (const button of document.querySelectorAll('button')) {
-    if (button.dataset.save && button.form !== form) button.textContent = button.dataset.save;
-  }
-}
-
-/**
- * Lets a form that is being sent take along the entries of the other sections.
- * @param {HTMLFormElement} form
- */
-function includeUnsaved(form) {
-  const others = [...unsaved].filter((other) => other !== form).flatMap((other) => [...new FormData(other)]);
-  unsaved.clear();
-  if (others.length === 0) return;
-  form.addEventListener('formdata', ({ formData }) => {
-    for (const [name, value] of others) if (!formData.has(name)) formData.set(name, value);
-    formData.set('joint', 'yes');
-  });
-}
+/** Whether the form has entries that are not saved. */
+let isUnsaved = document.querySelector('[data-unsaved]') !== null;
 
 /**
  * Lets the buttons of a table add and remove rows in place.
@@ -50,7 +27,7 @@ function editRows(form, table) {
     event.preventDefault();
     (row.nextElementSibling?.querySelector('select') ?? add).focus();
     row.remove();
-    markUnsaved(form);
+    isUnsaved = true;
   });
   // Screen readers name a row by its first field.
   list.addEventListener('change', ({ target }) => {
@@ -87,13 +64,12 @@ function followCountry(country) {
 
 for (const form of document.querySelectorAll('form')) {
   if (!form.hasAttribute('data-settings')) continue;
-  if (form.querySelector('.primary[data-save]')) unsaved.add(form);
-  form.addEventListener('input', () => markUnsaved(form));
-  form.addEventListener('submit', () => includeUnsaved(form));
+  form.addEventListener('input', () => (isUnsaved = true));
+  form.addEventListener('submit', () => (isUnsaved = false));
   for (const table of form.querySelectorAll('div')) if (table.dataset.table) editRows(form, table);
 }
 addEventListener('beforeunload', (event) => {
-  if (unsaved.size > 0) event.preventDefault();
+  if (isUnsaved) event.preventDefault();
 });
 
 const country = document.getElementById('country');

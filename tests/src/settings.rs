@@ -1,10 +1,27 @@
-//! The page of the settings.
+//! The pages of the settings.
 
 use crate::service::{Service, TASK_TIMEOUT};
 use crate::{Answer, Cluster, hidden, wait_until};
 
-/// The address of the page, to which all its sections are posted too.
+/// The address of the index, to which any settings can be posted.
 pub const SETTINGS: &str = "/desk/settings";
+
+/// Returns the address of the page that has a setting.
+pub fn page_of(setting: &str) -> &'static str {
+    match setting {
+        "name" | "address" | "country" | "currency" | "email" | "hours" | "phone" | "time_zone" => {
+            "/desk/settings/shop"
+        }
+        "delivery" => "/desk/settings/delivery",
+        "vat" | "tax_number" | "tax_mode" => "/desk/settings/tax",
+        "bank" => "/desk/settings/payment",
+        "lapse_days" => "/desk/settings/orders",
+        "isbn_lookup" => "/desk/settings/books",
+        "shop_mails" | "smtp" | "url" => "/desk/settings/mail",
+        "privacy" => "/desk/settings/legal",
+        _ => panic!("add the page of {setting} here"),
+    }
+}
 
 /// Sends a section of a page that was opened before, with the hidden fields that have these names.
 pub async fn send_section(service: &Service, page: &Answer, names: &[&str], fields: &[(&str, &str)]) -> Answer {

@@ -67,7 +67,7 @@ try {
   await takePicture(page, 'welcome', '.entrance');
   await fillForm(page, { name: 'Admin', password: PASSWORD, repeat: PASSWORD });
   await pressed(page, 'main .primary');
-  await page.goto(`${shop}/desk/settings/checklist`);
+  await page.goto(`${shop}/desk/today`);
   await takePicture(page, 'checklist');
 
   await saveSettings(page, shop, SETTINGS);

@@ -161,6 +161,14 @@ impl Order {
         })
     }
 
+    /// Whether all its copies were damaged or missing, and have left it for a second order.
+    pub fn is_wholly_replaced(&self) -> bool {
+        let has_left = |item| self.split_lines().iter().any(|line| (line.item, line.remaining) == (item, 0));
+        self.fulfilment() == Fulfilment::Cancelled
+            && self.has_written_off_copies()
+            && self.open_lines().all(|line| has_left(line.item))
+    }
+
     /// Whether damaged or missing copies have left it for a second order.
     pub fn has_written_off_copies(&self) -> bool {
         self.split_lines().iter().any(|line| line.is_written_off)

@@ -133,6 +133,8 @@ pub enum EventKind {
     MarkedFake,
     /// Something happened to a gift card or a limited code.
     Balance(Box<BalanceEvent>),
+    /// A till made the sale, on the receipt with this number.
+    RungUp(String),
 }
 
 /// A return of copies of one line.
@@ -236,6 +238,14 @@ impl Order {
 
     pub fn has_event(&self, kind: &EventKind) -> bool {
         self.events.iter().any(|event| event.kind == *kind)
+    }
+
+    /// The number of the receipt, if the sale was imported from a till.
+    pub fn till_receipt(&self) -> Option<&str> {
+        self.events.iter().find_map(|event| match &event.kind {
+            EventKind::RungUp(receipt) => Some(receipt.as_str()),
+            _ => None,
+        })
     }
 
     /// The author of the step into this state, if that is recorded. An empty name stands for the customer.

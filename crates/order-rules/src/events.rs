@@ -162,6 +162,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::PutAside(lines) => {
             order.fulfilment() == Fulfilment::Placed && (lines.is_empty() || *lines == put_aside::completion(order))
         }
+        EventKind::RungUp(_) => order.is_till_sale(),
         EventKind::MarkedFake => unpaid::may_be_fake(order),
         EventKind::Noted(_) => takes_notes(order),
         EventKind::NoteRemoved(note) => order.has_event(&EventKind::Noted(*note)),

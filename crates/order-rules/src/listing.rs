@@ -231,6 +231,9 @@ pub struct OrderFilter {
     pub payment: Option<PaymentFilter>,
     /// Only orders that have a line with this book.
     pub book: Option<ItemId>,
+    /// Whether sales at the counter are left out.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_without_counter: bool,
 }
 
 impl From<Tab> for OrderFilter {
@@ -280,6 +283,9 @@ impl Page {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Count {
     pub orders: u64,
+    /// The sales at the counter among them.
+    #[serde(default)]
+    pub at_counter: u64,
     /// Since when the first order of a work list waits, in Unix milliseconds.
     pub oldest_ms: Option<u64>,
 }

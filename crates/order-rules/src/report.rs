@@ -1,13 +1,16 @@
 //! Sales, takings and documents of a period, summed over orders. Days are those of the shop's time zone.
 
+mod bridge;
 mod payments;
 mod takings;
 mod titles;
 
+pub use bridge::Bridge;
 pub use payments::ListedPayment;
 pub use titles::{ByChannel, DiscountTotal, Sales, SalesByTitle};
 
-use domain::billing::{Document, DocumentKind, RateAmounts};
+use bridge::Sale;
+use domain::billing::{Document, DocumentKind, RateAmounts, signed};
 use domain::booking::Method;
 use domain::calendar::{Date, Zone};
 use domain::customer::{Country, CustomerId, Payment};
@@ -92,6 +95,11 @@ pub struct Day {
     pub orders: u64,
     /// Their value in cents.
     pub sales_cents: u64,
+    /// The sales at the counter among them.
+    #[serde(default)]
+    pub counter_orders: u64,
+    #[serde(default)]
+    pub counter_cents: u64,
     /// The takings, sorted by place, rate and method.
     pub takings: Vec<Takings>,
 }
@@ -143,16 +151,32 @@ pub struct Report {
     pub payments: Vec<ListedPayment>,
     #[serde(default)]
     pub by_title: SalesByTitle,
+    /// From the website's sales to the takings. Both bridges leave test payments out.
+    #[serde(default)]
+    pub to_takings: Bridge,
+    #[serde(default)]
+    pub to_documents: Bridge,
 }
 
 impl Report {
     /// Adds what an order contributes to the period. Call it once for each order.
     pub fn add(&mut self, order: &Order, period: &Period) {
-        self.add_sale(order, period);
-        if order.events.is_empty() {
-            return;
+        let sale = self.add_sale(order, period);
+        let (mut takings, mut documents) = (Vec::new(), Vec::new());
+        if !order.events.is_empty() {
+            self.payments.extend(payments::in_period(order, period));
+            takings = self.add_money(order, period);
+            documents = self.add_documents(order, period);
         }
-        self.payments.extend(payments::in_period(order, period));
+        // The till has the money of a sale at the counter.
+        let web_sale = if order.is_counter_sale() { Sale { cents: 0, ..sale } } else { sale };
+        self.to_takings.add(order, web_sale, period, &takings);
+        self.to_documents.add(order, web_sale, period, &documents);
+    }
+
+    /// Adds the takings of the period. Returns the real ones of all times.
+    fn add_money(&mut self, order: &Order, period: &Period) -> Vec<(Date, i64)> {
+        let mut real = Vec::new();
         // The price of a gift card is a debt to its holder. It becomes takings when the card is spent.
         for taking in takings::takings(order).into_iter().filter(|_| !order.buys_gift_card()) {
             let day = period.zone.day(order.clock_ms(taking.at_ms));
@@ -163,34 +187,56 @@ impl Report {
             for amounts in taking.amounts.rates.iter().filter(|_| period.contains(day)) {
                 self.add_takings(day, Takings { place: taking.place.clone(), method, is_test, amount: amounts.into() });
             }
+            real.extend((!is_test).then(|| (day, taking.amounts.gross())));
         }
-        for (at_ms, document) in order.documents() {
-            let day = document.day_of_issue(at_ms);
-            if period.contains(day) {
-                self.documents.insert(document.number(), ListedDocument::new(order, document, day));
-            }
-        }
+        real
     }
 
-    fn add_sale(&mut self, order: &Order, period: &Period) {
-        let day = period.zone.day(order.due_since_ms());
-        if !period.contains(day) {
-            return;
+    /// Adds the documents of the period. Returns the amounts of the real ones up to its end.
+    fn add_documents(&mut self, order: &Order, period: &Period) -> Vec<(Date, i64)> {
+        let mut real = Vec::new();
+        for (at_ms, document) in order.documents() {
+            let day = document.day_of_issue(at_ms);
+            if period.last < day {
+                continue;
+            }
+            let listed = ListedDocument::new(order, document, day);
+            real.extend(
+                (!listed.is_test).then(|| (day, listed.amounts.iter().map(|amount| amount.gross).sum::<i64>())),
+            );
+            if period.contains(day) {
+                self.documents.insert(document.number(), listed);
+            }
+        }
+        real
+    }
+
+    fn add_sale(&mut self, order: &Order, period: &Period) -> Sale {
+        let mut sale = Sale { day: period.zone.day(order.due_since_ms()), cents: 0 };
+        if !period.contains(sale.day) {
+            return sale;
         }
         for (item, copies) in written_off(order) {
             *self.written_off.entry(item).or_default() += u64::from(copies);
         }
         let payable = order.payable();
         if order.counts_as_sale() && !payable.is_empty() {
-            let day = self.days.entry(day).or_default();
+            let day = self.days.entry(sale.day).or_default();
             // Postage that was kept after a return adds to the sales, but is no order.
-            day.orders += u64::from(!payable.lines.is_empty());
-            day.sales_cents += order.payable_amounts().total_cents();
+            let (orders, cents) = (u64::from(!payable.lines.is_empty()), order.payable_amounts().total_cents());
+            day.orders += orders;
+            day.sales_cents += cents;
+            if order.is_counter_sale() {
+                day.counter_orders += orders;
+                day.counter_cents += cents;
+            }
+            sale.cents = signed(cents);
             self.by_title.add(order);
             for line in payable.lines {
                 *self.sold.entry(line.item).or_default() += u64::from(line.quantity.units());
             }
         }
+        sale
     }
 
     fn add_takings(&mut self, day: Date, new: Takings) {

@@ -234,6 +234,9 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
     let has_late_tracking = order.tracking_changes().last().is_some_and(|last| last.is_late && last.tracking.is_some());
     let has_all_books = state == Fulfilment::Placed && !order.has_lost_copies();
+    // The first mail of the new order says all, unless money goes back.
+    let is_replaced =
+        order.is_wholly_replaced() && order.paid_cents() == 0 && order.mail_outcome(Mail::Cancelled).is_none();
     let of_steps = [
         (Mail::Changed(cancelled), cancelled > 0),
         (Mail::Removed(removals), removals > 0 && state != Fulfilment::Cancelled),
@@ -242,7 +245,7 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         (Mail::Reminder, state == Fulfilment::Packed && order.has_event(&EventKind::Reminded)),
         (Mail::Sent, state == Fulfilment::Shipped && order.is_delivery()),
         (Mail::Tracking(order.tracking_changes().count()), has_late_tracking),
-        (cancellation_mail(order), state == Fulfilment::Cancelled && !delays::is_unobtainable(order)),
+        (cancellation_mail(order), state == Fulfilment::Cancelled && !delays::is_unobtainable(order) && !is_replaced),
     ];
     let of_events = order.events.iter().filter_map(|event| match event.kind {
         EventKind::Withdrawn(_) if !order.has_event(&EventKind::WithdrawalUndone(event.at_ms)) => {
@@ -280,9 +283,20 @@ fn payment_mails(order: &Order) -> Vec<Mail> {
         return Vec::new();
     }
     let payments = order.valid_bookings(Direction::Payment).filter(|one| one.draw.is_none());
+    let payments = payments.filter(|one| !is_in_first_mail(order, one));
     // Disconnected replicas may have given two payments the same position.
     let positions: BTreeSet<usize> = payments.map(|one| one.booking.before).collect();
     positions.into_iter().map(Mail::Paid).collect()
+}
+
+/// Whether the first mail has waited for this payment, and so confirms it. Earlier releases have sent a second mail all the same.
+fn is_in_first_mail(order: &Order, payment: &RecordedBooking) -> bool {
+    let is_first_mail = |kind: &EventKind| matches!(kind, EventKind::Mailed(Mail::Received, ..));
+    payment.booking.method == Some(Method::Online)
+        && can_hold_first_mail(order)
+        && payment.at_ms < order.created_ms + PAYMENT_WAIT_MS
+        && !order.events.iter().any(|event| is_first_mail(&event.kind) && event.at_ms <= payment.at_ms)
+        && order.mail_outcome(Mail::Paid(payment.booking.before)).is_none()
 }
 
 /// A customer who has been told of a payment or a refund has to learn that it was a slip.
@@ -388,10 +402,11 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
 /// Whether the order's only mail waits, because the customer is at the provider's page. A customer who pays in rounds is not:
 /// the mail brings them the link.
 fn holds_first_mail(order: &Order) -> bool {
-    online_payment::is_awaited(order)
-        && !online_payment::rounds::apply_to(order)
-        && order.split_origin().is_none()
-        && mails(order) == [Mail::Received]
+    online_payment::is_awaited(order) && can_hold_first_mail(order) && mails(order) == [Mail::Received]
+}
+
+fn can_hold_first_mail(order: &Order) -> bool {
+    !online_payment::rounds::apply_to(order) && order.split_origin().is_none()
 }
 
 fn provider_task(order: &Order) -> Option<Task> {

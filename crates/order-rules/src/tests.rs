@@ -1,6 +1,7 @@
 //! Events, documents and tasks of one order: amounts, erasure, and replicas that were disconnected.
 
 mod balances;
+mod bridges;
 mod corrections;
 mod follow_up;
 mod online_payment;

@@ -70,7 +70,14 @@ impl OrdersQuery {
             (None, None, None) => None,
             (isbn, sku, item) => Some(find_book(shop, isbn, sku, item.map(ItemId), "", Purpose::Filter).await?),
         };
-        Ok(OrderFilter { tab, period: self.period(shop)?, handover: self.handover, payment: self.payment, book })
+        Ok(OrderFilter {
+            tab,
+            period: self.period(shop)?,
+            handover: self.handover,
+            payment: self.payment,
+            book,
+            is_without_counter: false,
+        })
     }
 
     fn period(&self, shop: &Shop) -> Result<Option<Period>, Problem> {

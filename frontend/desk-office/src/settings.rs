@@ -1,16 +1,17 @@
-//! `/desk/settings`: the details of the shop, its prices of deliveries, tax rates, payments, orders and mail, in sections that are
-//! saved by themselves. The legal texts, the backups and the checklist have pages of their own.
+//! `/desk/settings`: an [`index`] of short pages, one for each [`SettingsSection`]. Any of their addresses saves any settings.
 
 pub(crate) mod backups;
 pub(crate) mod checklist;
 mod choices;
 mod field;
+mod fields;
 pub(crate) mod guarantee;
+pub(crate) mod index;
 pub(crate) mod legal;
 pub(crate) mod offsite;
 mod page;
 mod payments;
-mod section;
+pub(crate) mod rates;
 mod shop_fields;
 mod stripe;
 mod stripe_key;
@@ -20,8 +21,7 @@ pub(crate) mod test_mail;
 mod zip_file;
 pub(crate) mod zip_table;
 
-pub(crate) use section::tabs;
-
+use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::page::{Notice, PageResult};
@@ -48,47 +48,45 @@ pub(super) async fn show(Administrator(desk): Administrator) -> PageResult {
     // Another frontend may have changed the settings a moment ago.
     desk.shop.settings.refresh().await;
     desk.loaded_settings().await?;
+    let section = SettingsSection::ALL.into_iter().find(|section| section.path() == desk.request.path());
+    let page = SettingsPage::new(&desk, &Entries::from_store(&desk.shop, section)).await;
+    Ok(page.with_notice(saved_notice(&desk)).show(StatusCode::OK))
+}
+
+/// Returns the notice of a page to which a saved form has led.
+fn saved_notice(desk: &Desk) -> Option<Notice> {
     let words: Vec<&str> = desk.request.query_string().split(['=', '&']).collect();
-    let section = SettingsSection::ALL.into_iter().find(|section| words.contains(&section.name()));
     let remarks = [
         (WITHOUT_PASSWORD, desk.texts.desk_settings().password_forgotten()),
         (WITH_PROPOSALS, desk.texts.desk_settings().proposals_saved()),
     ];
     let remarks = remarks.into_iter().filter(|(word, _)| words.contains(word)).map(|(_, remark)| remark);
     let sentences: Vec<&str> = std::iter::once(desk.texts.desk().saved()).chain(remarks).collect();
-    let notice = words.contains(&"saved").then(|| Notice::done(sentences.join(" ")));
-    let page = SettingsPage::new(&desk, &Entries::from_store(&desk.shop)).await;
-    Ok(page.with_notice(section, notice).show(StatusCode::OK))
+    words.contains(&"saved").then(|| Notice::done(sentences.join(" ")))
 }
 
 /// Saves the settings that the administrator has changed, all or none. Those that the form omits stay.
 pub(super) async fn change(AdministratorForm(desk, fields): AdministratorForm<BTreeMap<String, String>>) -> PageResult {
-    let shop = &desk.shop;
-    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
-    let submission = Submission::read(&desk, fields, &settings)?;
+    let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let mut submission = Submission::read(&desk, fields, &settings)?;
     if submission.action == Action::TestKey {
+        submission.is_joint |= submission.section.replace(SettingsSection::Payment).is_none();
         let (notice, errors) = stripe_key::check(&desk, &submission.form).await;
-        let Unsaved { status, draft, errors, .. } = Unsaved::unchecked(shop, &submission.form, StatusCode::OK, errors);
-        let entries = Entries { draft: *draft, submission, errors, ..Entries::from_store(shop) };
-        let page = SettingsPage::new(&desk, &entries).await;
-        return Ok(page.with_notice(Some(SettingsSection::Payment), Some(notice)).show(status));
+        let unsaved = Unsaved::unchecked(&desk.shop, &submission.form, StatusCode::OK, errors);
+        return Ok(Unsaved { notice: Some(notice), ..unsaved }.show(&desk, submission).await);
     }
     let draft = match save_submission(&desk, &submission).await {
         Ok(draft) => draft,
-        Err(Unsaved { status, draft, errors, notice }) => {
-            let entries = Entries { draft: *draft, submission, errors, ..Entries::from_store(shop) };
-            let page = SettingsPage::new(&desk, &entries).await;
-            return Ok(page.with_notice(None, notice).show(status));
-        }
+        Err(unsaved) => return Ok(unsaved.show(&desk, submission).await),
     };
     // Also if nothing has changed: staff may have put things right at their provider.
-    shop.orders.retry_mails().await;
+    desk.shop.orders.retry_mails().await;
     if submission.action != Action::TestMail {
         return Ok(see_other(&address_after(&submission, &draft)));
     }
     let notice = mail_the_shop(&desk, &draft).await;
-    let page = SettingsPage::new(&desk, &Entries::from_store(shop)).await;
-    Ok(page.with_notice(Some(SettingsSection::Mail), Some(notice)).show(StatusCode::OK))
+    let page = SettingsPage::new(&desk, &Entries::from_store(&desk.shop, Some(SettingsSection::Mail))).await;
+    Ok(page.with_notice(Some(notice)).show(StatusCode::OK))
 }
 
 /// Why a form is shown again.
@@ -112,6 +110,13 @@ impl Unsaved {
 
     fn from_problem(shop: &Shop, form: &SettingsForm, problem: &Problem, text: &str) -> Self {
         Self { notice: Some(Notice::refusal(text)), ..Self::unchecked(shop, form, status_of(problem), Vec::new()) }
+    }
+
+    /// Shows the form again, with all its entries.
+    async fn show(self, desk: &Desk, submission: Submission) -> HttpResponse {
+        let stored = Entries::from_store(&desk.shop, submission.section);
+        let entries = Entries { draft: *self.draft, submission, errors: self.errors, ..stored };
+        SettingsPage::new(desk, &entries).await.with_notice(self.notice).show(self.status)
     }
 }
 
@@ -146,7 +151,7 @@ fn store_failure(problem: &Problem, texts: Texts) -> &str {
     }
 }
 
-/// Saves the form of `/desk/settings`, unless it only adds or removes a row.
+/// Saves a form, unless it only adds or removes a row.
 async fn save_submission(desk: &Desk, submission: &Submission) -> Result<Draft, Unsaved> {
     let shop = &desk.shop;
     let texts = desk.texts;
@@ -177,13 +182,11 @@ async fn save_submission(desk: &Desk, submission: &Submission) -> Result<Draft, 
 
 /// Returns the address that confirms a saved form, at its section.
 fn address_after(submission: &Submission, draft: &Draft) -> String {
-    let section = submission.section.map(SettingsSection::name);
-    let remarks = [(draft.forgets_password, WITHOUT_PASSWORD), (submission.has_proposals, WITH_PROPOSALS)];
-    let words: Vec<&str> =
-        section.into_iter().chain(remarks.into_iter().filter(|(applies, _)| *applies).map(|(_, word)| word)).collect();
-    let query = if words.is_empty() { String::new() } else { format!("={}", words.join("&")) };
-    let anchor = section.map(|name| format!("#{name}")).unwrap_or_default();
-    format!("/desk/settings?saved{query}{anchor}")
+    let path = submission.section.map_or("/desk/settings", SettingsSection::path);
+    let remarks =
+        [(true, "saved"), (draft.forgets_password, WITHOUT_PASSWORD), (submission.has_proposals, WITH_PROPOSALS)];
+    let words: Vec<&str> = remarks.into_iter().filter_map(|(applies, word)| applies.then_some(word)).collect();
+    format!("{path}?{}", words.join("&"))
 }
 
 async fn mail_the_shop(desk: &Desk, draft: &Draft) -> Notice {

@@ -25,6 +25,18 @@ pub enum Icon {
     Parcel,
     Tag,
     Gift,
+    Shop,
+    Picture,
+    Person,
+    Mail,
+    Shield,
+    Card,
+    Percent,
+    Phone,
+    Receipt,
+    Up,
+    Down,
+    Download,
 }
 
 impl Icon {
@@ -54,6 +66,20 @@ impl Icon {
             Self::Parcel => "M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9",
             Self::Tag => "M4 4h7.5l8.5 8.5-7.5 7.5L4 11.5zM8.3 8.3v.1",
             Self::Gift => "M5 12h14v8H5zM3.5 8h17v4h-17zM12 8v12M12 8C10 3 6 4 8 8M12 8c2-5 6-4 4 0",
+            Self::Shop => "M4 10l1.5-5.5h13L20 10zM5.5 10v10h13V10M10 20v-5.5h4V20",
+            Self::Picture => "M4 5h16v14H4zM4 16l4.5-4.5 4 4 2.5-2.5 5 5M15.5 9v.1",
+            Self::Person => "M8.5 8a3.5 3.5 0 107 0 3.5 3.5 0 10-7 0M5 20c.5-7 13.5-7 14 0",
+            Self::Mail => "M3.5 6h17v12h-17zM3.5 7l8.5 6.5L20.5 7",
+            Self::Shield => "M12 3.5l7 2.5v6c0 4-3 7-7 8.5-4-1.5-7-4.5-7-8.5V6zM9 12l2.2 2.2L15 10",
+            Self::Card => "M3.5 6h17v12h-17zM3.5 10h17M7 14.5h3",
+            Self::Percent => {
+                "M18 6L6 18M5 7.5a2.5 2.5 0 105 0 2.5 2.5 0 10-5 0M14 16.5a2.5 2.5 0 105 0 2.5 2.5 0 10-5 0"
+            }
+            Self::Phone => "M5 4h4l1.5 4.5-2.2 1.5a11 11 0 005.7 5.7l1.5-2.2L20 15v4c-8 2.5-17.5-7-15-15z",
+            Self::Receipt => "M6 3.5h12v17l-3-1.5-3 1.5-3-1.5-3 1.5zM9 8.5h6M9 12.5h6",
+            Self::Up => "M6.5 14.5L12 9l5.5 5.5",
+            Self::Down => "M6.5 9.5L12 15l5.5-5.5",
+            Self::Download => "M12 4v11M7.5 10.5L12 15l4.5-4.5M5 20h14",
             Self::Document => "M6 3h8l4 4v14H6zM14 3v4h4M9 12h6M9 16h6",
         }
     }

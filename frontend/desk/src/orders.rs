@@ -39,6 +39,7 @@ pub(crate) mod split;
 mod steps;
 mod times;
 pub(super) mod tracking;
+pub(crate) mod untold;
 pub(super) mod withdrawal;
 pub(super) mod work_lists;
 

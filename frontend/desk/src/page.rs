@@ -23,8 +23,10 @@ pub fn ok_page(page: &impl Template) -> PageResult {
 pub enum Section {
     Today,
     Orders,
+    PhoneOrder,
     ToOrder,
     Scan,
+    Till,
     Books,
     GiftCards,
     Discounts,
@@ -35,11 +37,13 @@ pub enum Section {
 }
 
 impl Section {
-    const ALL: [Self; 11] = [
+    const ALL: [Self; 13] = [
         Self::Today,
         Self::Orders,
+        Self::PhoneOrder,
         Self::ToOrder,
         Self::Scan,
+        Self::Till,
         Self::Books,
         Self::GiftCards,
         Self::Discounts,
@@ -51,9 +55,15 @@ impl Section {
 
     const fn is_for_sellers(self) -> bool {
         match self {
-            Self::Today | Self::Orders | Self::ToOrder | Self::Scan | Self::Books | Self::GiftCards | Self::Pages => {
-                true
-            }
+            Self::Today
+            | Self::Orders
+            | Self::PhoneOrder
+            | Self::ToOrder
+            | Self::Scan
+            | Self::Till
+            | Self::Books
+            | Self::GiftCards
+            | Self::Pages => true,
             Self::Discounts | Self::Reports | Self::Settings | Self::System => false,
         }
     }
@@ -70,6 +80,8 @@ impl Section {
                 (crate::to_order::PATH, supply.to_order(), Icon::Parcel, badge("to_order", supply.badge()))
             }
             Self::Scan => ("/desk/scan", texts.scan(), Icon::Scan, None),
+            Self::PhoneOrder => ("/desk/scan?mode=phone", texts.phone_order(), Icon::Phone, None),
+            Self::Till => (crate::till::PATH, texts.till_import(), Icon::Receipt, None),
             Self::Books => ("/desk/books", texts.books(), Icon::Book, None),
             Self::GiftCards => (crate::gift_cards::PATH, gift_cards.title(), Icon::Gift, None),
             Self::Discounts => ("/desk/discounts", discounts.title(), Icon::Tag, None),

@@ -103,6 +103,7 @@ fn section(path: &str) -> Section {
     match path.split('/').nth(2).unwrap_or_default() {
         "orders" => Section::Orders,
         "scan" => Section::Scan,
+        "till" => Section::Till,
         "books" | "imports" | "changes" => Section::Books,
         "reports" => Section::Reports,
         "settings" | "staff" | "tokens" => Section::Settings,

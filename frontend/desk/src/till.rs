@@ -104,7 +104,7 @@ async fn till_page(desk: &Desk, status: StatusCode, report: Report) -> PageResul
 
     let page = TillPage {
         groups: questions::groups(desk, &open, &customers(desk, &open).await),
-        frame: desk.frame(Section::Scan, words.title()),
+        frame: desk.frame(Section::Till, words.title()),
         report,
         status: Status::new(desk, &state),
         more: (all.len() > MAX_SHOWN).then(|| words.shown_questions(open.len(), desk.texts.number(all.len() as u64))),

@@ -3,13 +3,14 @@
 mod alarms;
 pub(crate) mod lost_payments;
 mod sold_out;
+mod welcome;
 mod work;
 
 pub(crate) use work::waited;
 
 use crate::access::{AdministratorForm, Seller};
 use crate::page::{DeskFrame, PageResult, Section};
-use crate::reports::chart::Chart;
+use crate::reports::chart::{Chart, ChartDay};
 use crate::reports::period::last_days;
 use crate::setup::{self, Checklist};
 use actix_web::HttpResponse;
@@ -22,6 +23,7 @@ use shop::system::restore_notice::RestoreNotice;
 use sold_out::SoldOut;
 use text::{Link, Texts};
 use web::page::{private_page, see_other};
+use welcome::Welcome;
 use work::Work;
 
 const CHART_DAYS: i32 = 30;
@@ -41,6 +43,16 @@ struct TodayPage {
     checklist: Option<Checklist>,
     /// How old the till's last imported sale is.
     till_age: Option<String>,
+    welcome: Option<Welcome>,
+}
+
+impl TodayPage {
+    /// Returns the checklist while it is the whole page, which is until the first order.
+    fn first_steps(&self) -> Option<&Checklist> {
+        let is_new =
+            self.work.as_ref().is_some_and(|work| work.all_orders == 0 && work.others.is_empty() && !work.is_stale);
+        self.checklist.as_ref().filter(|_| is_new && self.frame.is_administrator)
+    }
 }
 
 /// The sales of the last days.
@@ -59,7 +71,9 @@ impl Sales {
             TotalsRow { label: texts.desk_reports().last_days(7), amount: sum(7) },
             TotalsRow { label: texts.desk_reports().last_days(days.len()), amount: sum(days.len()) },
         ];
-        Self { sums, chart: Chart::from_days(texts, currency, days, days.last().map(|last| last.day)) }
+        let bar = |sales: &DaySales| ChartDay { day: sales.day, cents: sales.gross_cents, counter_cents: 0 };
+        let bars: Vec<ChartDay> = days.iter().map(bar).collect();
+        Self { sums, chart: Chart::from_days(texts, currency, &bars, days.last().map(|last| last.day)) }
     }
 }
 
@@ -114,6 +128,7 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         sold_out: sold_out.unwrap_or_default(),
         checklist,
         till_age: till.age,
+        welcome: Welcome::new(&desk),
     };
     private_page(StatusCode::OK, &page)
 }

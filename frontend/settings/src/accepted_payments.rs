@@ -174,11 +174,9 @@ impl ShopSettings {
             .then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
     }
 
-    /// Whether customers are asked for a transfer, but not told to which account.
+    /// Whether customers can choose a transfer, but not told to which account.
     pub fn lacks_bank_details(&self) -> bool {
-        let methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
-        let mut methods =
-            methods.chain(payment_method::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
+        let mut methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
         self.text(Setting::Bank).is_empty() && methods.any(payment_method::asks_for_transfer)
     }
 

@@ -129,22 +129,22 @@ impl SetupStep {
     /// The address of the place where it is done.
     pub const fn href(self) -> &'static str {
         match self {
-            Self::Name => "/desk/settings#shop",
-            Self::Country => "/desk/settings#country",
+            Self::Name => "/desk/settings/shop",
+            Self::Country => "/desk/settings/shop#country",
             Self::Samples => "/desk/books/samples",
             Self::Books => "/desk/imports",
-            Self::Tax => "/desk/settings#delivery",
-            Self::Payment => "/desk/settings#payment",
-            Self::Invoice => "/desk/settings#invoice_for",
-            Self::Mail => "/desk/settings#mail",
+            Self::Tax => "/desk/settings/tax",
+            Self::Payment => "/desk/settings/payment",
+            Self::Invoice => "/desk/settings/payment#invoice_for",
+            Self::Mail => "/desk/settings/mail",
             Self::OutsideMail => "/desk/settings/test-mail",
-            Self::Legal => "/desk/settings#legal",
-            Self::DeliveryTime => "/desk/settings#delivery_days",
-            Self::Register => "/desk/settings#register",
+            Self::Legal => "/desk/settings/legal",
+            Self::DeliveryTime => "/desk/settings/delivery#delivery_days",
+            Self::Register => "/desk/settings/shop#register",
             Self::Guarantee => "/desk/settings/legal/guarantee",
             Self::Manufacturer => "/desk/publishers",
             Self::Logo => "/desk/settings/appearance",
-            Self::Purchases => "/desk/settings#orders",
+            Self::Purchases => "/desk/settings/strangers",
             Self::Backups => "/desk/settings/backups",
         }
     }

@@ -1,6 +1,6 @@
 //! The kinds of settings, and the texts that each accepts. An empty text always means the default.
 
-use crate::{SettingsSection, typed};
+use crate::typed;
 use std::ops::RangeInclusive;
 use text::{Language, Texts};
 
@@ -28,8 +28,8 @@ pub enum Kind {
     Password,
     Table,
     Page,
-    /// A tick box in this section. It has no tick by default.
-    Tick(SettingsSection),
+    /// A tick box. It has no tick by default.
+    Tick,
     Choice(&'static [&'static str]),
     Language,
     Days(u16),
@@ -70,7 +70,7 @@ impl Kind {
         let unless_among =
             |values: &[&str]| (!values.contains(&text)).then(|| texts.setup().no_choice(text, values.join(", ")));
         match self {
-            Self::Tick(_) => unless_among(&[YES]),
+            Self::Tick => unless_among(&[YES]),
             Self::Choice(values) => unless_among(values),
             Self::Language => unless_among(&Language::choices().map(Language::tag).collect::<Vec<_>>()),
             Self::Days(_) | Self::OptionalDays => {

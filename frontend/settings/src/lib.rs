@@ -23,6 +23,7 @@ mod mistakes;
 mod orders;
 pub mod payment_method;
 pub mod proposals;
+pub mod rate_list;
 mod reader;
 mod recipient;
 mod record;

@@ -1,30 +1,110 @@
-//! The sections of `/desk/settings`.
+//! The pages of the settings, and which setting is on which page.
 
 use crate::{Kind, Setting};
-use text::Texts;
+use text::{Texts, TitledText};
 
-/// A part of the page that is saved by itself.
+/// A page of the settings, which is saved by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SettingsSection {
     Shop,
     Delivery,
     Tax,
     Payment,
+    /// Collections and returns.
     Orders,
     Suppliers,
+    Books,
     Mail,
     Legal,
+    /// Anonymous and unpaid orders.
+    Strangers,
+    Retention,
+    FixedPrices,
 }
 
-impl SettingsSection {
-    pub const ALL: [Self; 8] =
-        [Self::Shop, Self::Delivery, Self::Tax, Self::Payment, Self::Orders, Self::Suppliers, Self::Mail, Self::Legal];
+/// The settings of **Appearance**, which lays them out itself.
+const APPEARANCE: [Setting; 7] = [
+    Setting::Accent,
+    Setting::Headline,
+    Setting::Introduction,
+    Setting::OnlyLanguage,
+    Setting::Picks,
+    Setting::About,
+    Setting::PublicStatus,
+];
 
-    pub fn ticks(self) -> impl Iterator<Item = Setting> {
-        Setting::ALL.into_iter().filter(move |setting| setting.kind() == Kind::Tick(self))
+const _: () = {
+    let mut index = 0;
+    while index < Setting::ALL.len() {
+        let setting = Setting::ALL[index];
+        let has_place = setting.section().is_some() || setting.is_among(&APPEARANCE);
+        assert!(
+            has_place || matches!(setting.kind(), Kind::Internal(_)),
+            "add the new setting to `SettingsSection::settings`"
+        );
+        index += 1;
+    }
+};
+
+impl SettingsSection {
+    pub const ALL: [Self; 12] = [
+        Self::Shop,
+        Self::Delivery,
+        Self::Tax,
+        Self::Payment,
+        Self::Orders,
+        Self::Suppliers,
+        Self::Books,
+        Self::Mail,
+        Self::Legal,
+        Self::Strangers,
+        Self::Retention,
+        Self::FixedPrices,
+    ];
+
+    /// Its settings, in the order of its page.
+    pub const fn settings(self) -> &'static [Setting] {
+        use Setting as S;
+        match self {
+            Self::Shop => &[
+                S::Name,
+                S::Email,
+                S::Phone,
+                S::Country,
+                S::TimeZone,
+                S::Currency,
+                S::Address,
+                S::Region,
+                S::Hours,
+                S::Notice,
+                S::Register,
+            ],
+            Self::Delivery => &[S::Delivery, S::DeliveryDays, S::DeliveryDaysAbroad],
+            Self::Tax => &[S::TaxMode, S::TaxNumber, S::Vat],
+            Self::Payment => &[
+                S::CollectionPayments,
+                S::DeliveryPayments,
+                S::StripeKey,
+                S::InvoiceFor,
+                S::Bank,
+                S::PaymentDays,
+                S::AdvanceDays,
+                S::Prepayment,
+            ],
+            Self::Orders => &[S::CollectionDays, S::ReminderDays, S::LapseDays, S::ReturnDays],
+            Self::Suppliers => &[S::Suppliers],
+            Self::Books => &[S::IsbnLookup, S::SellersAddCopies],
+            Self::Mail => &[S::Smtp, S::SmtpUser, S::SmtpPassword, S::Url, S::ShopMails, S::Language, S::Mails],
+            Self::Legal => {
+                &[S::Imprint, S::Terms, S::Privacy, S::Shipping, S::Withdrawal, S::GuaranteeEnglish, S::GuaranteeGerman]
+            }
+            Self::Strangers => &[S::OpenPurchases, S::UnpaidCopies],
+            Self::Retention => &[S::RetentionYears],
+            Self::FixedPrices => &[S::FixedPrices],
+        }
     }
 
-    /// Its name in forms, and its anchor.
+    /// Its name in forms, and its anchor in the index.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Shop => "shop",
@@ -33,54 +113,76 @@ impl SettingsSection {
             Self::Payment => "payment",
             Self::Orders => "orders",
             Self::Suppliers => "suppliers",
+            Self::Books => "books",
             Self::Mail => "mail",
             Self::Legal => "legal",
+            Self::Strangers => "strangers",
+            Self::Retention => "retention",
+            Self::FixedPrices => "fixed-prices",
         }
     }
 
-    pub const fn title(self, texts: Texts) -> &'static str {
-        let supply = texts.desk_supply();
-        let texts = texts.desk_settings();
+    pub const fn path(self) -> &'static str {
         match self {
-            Self::Shop => texts.shop_title(),
-            Self::Delivery => texts.delivery_title(),
-            Self::Tax => texts.tax_title(),
-            Self::Payment => texts.payment_title(),
-            Self::Orders => texts.orders_title(),
-            Self::Suppliers => supply.suppliers(),
-            Self::Mail => texts.mail_title(),
-            Self::Legal => texts.legal_title(),
+            Self::Shop => "/desk/settings/shop",
+            Self::Delivery => "/desk/settings/delivery",
+            Self::Tax => "/desk/settings/tax",
+            Self::Payment => "/desk/settings/payment",
+            Self::Orders => "/desk/settings/orders",
+            Self::Suppliers => "/desk/settings/suppliers",
+            Self::Books => "/desk/settings/books",
+            Self::Mail => "/desk/settings/mail",
+            Self::Legal => "/desk/settings/legal",
+            Self::Strangers => "/desk/settings/strangers",
+            Self::Retention => "/desk/settings/retention",
+            Self::FixedPrices => "/desk/settings/fixed-prices",
         }
     }
 
-    /// The sentences that say what it decides.
-    pub const fn intro(self, texts: Texts) -> &'static str {
-        let supply = texts.desk_supply();
-        let texts = texts.desk_settings();
-        match self {
-            Self::Shop => texts.shop_intro(),
-            Self::Delivery => texts.delivery_intro(),
-            Self::Tax => texts.tax_intro(),
-            Self::Payment => texts.payment_intro(),
-            Self::Orders => texts.orders_intro(),
-            Self::Suppliers => supply.suppliers_intro(),
-            Self::Mail => texts.mail_intro(),
-            Self::Legal => texts.legal_intro(),
+    /// Its title, and the sentences that say what it decides.
+    pub const fn wording(self, texts: Texts) -> TitledText {
+        let words = texts.desk_settings();
+        let (title, help) = match self {
+            Self::Shop => (words.shop_title(), words.shop_intro()),
+            Self::Delivery => (words.delivery_title(), words.delivery_intro()),
+            Self::Tax => (words.tax_title(), words.tax_intro()),
+            Self::Payment => (words.payment_title(), words.payment_intro()),
+            Self::Orders => (words.orders_title(), words.orders_intro()),
+            Self::Suppliers => (texts.desk_supply().suppliers(), texts.desk_supply().suppliers_intro()),
+            Self::Books => (texts.desk().books(), ""),
+            Self::Mail => (words.mail_title(), words.mail_intro()),
+            Self::Legal => (words.legal_title(), words.legal_intro()),
+            Self::Strangers => (words.strangers_title(), ""),
+            Self::Retention => (words.retention_title(), ""),
+            Self::FixedPrices => (words.fixed_prices_title(), ""),
+        };
+        TitledText { title, help }
+    }
+}
+
+impl Setting {
+    const fn is_among(self, settings: &[Self]) -> bool {
+        let mut index = 0;
+        while index < settings.len() && settings[index] as usize != self as usize {
+            index += 1;
         }
+        index < settings.len()
     }
 
-    pub const fn save_label(self, texts: Texts) -> &'static str {
-        let supply = texts.desk_supply();
-        let texts = texts.desk_settings();
-        match self {
-            Self::Shop => texts.save_shop(),
-            Self::Delivery => texts.save_delivery(),
-            Self::Tax => texts.save_tax(),
-            Self::Payment => texts.save_payment(),
-            Self::Orders => texts.save_orders(),
-            Self::Suppliers => supply.save_suppliers(),
-            Self::Mail => texts.save_mail(),
-            Self::Legal => texts.save_legal(),
+    /// The section that has its field.
+    pub const fn section(self) -> Option<SettingsSection> {
+        let mut index = 0;
+        while index < SettingsSection::ALL.len() {
+            if self.is_among(SettingsSection::ALL[index].settings()) {
+                return Some(SettingsSection::ALL[index]);
+            }
+            index += 1;
         }
+        None
+    }
+
+    /// The address of its field.
+    pub fn href(self) -> String {
+        format!("{}#{}", self.section().map_or("/desk/settings", SettingsSection::path), self.name())
     }
 }

@@ -3,7 +3,7 @@
 use crate::accepted_payments::STAFF;
 use crate::kind::{self, Kind, LINE, PARAGRAPH, TABLE};
 use crate::returns::STATUTORY_DAYS;
-use crate::{EVERYONE, SettingsSection, ShopSettings, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN, typed};
+use crate::{EVERYONE, ShopSettings, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN, typed};
 use domain::billing::DEFAULT_RETENTION_YEARS;
 use text::Texts;
 
@@ -51,16 +51,10 @@ macro_rules! settings {
 
 /// Declares the method that returns a setting's value. The kind decides its type.
 macro_rules! getter {
-    ($setting:expr, Tick(SettingsSection::Legal) => $name:ident) => {
-        compile_error!("the section of the legal texts has no form");
-    };
-    ($setting:expr, Tick(SettingsSection::$section:ident) => $name:ident) => {
+    ($setting:expr, Tick => $name:ident) => {
         pub fn $name(&self) -> bool {
             self.text($setting) == kind::YES
         }
-    };
-    ($setting:expr, Tick($($section:tt)+)) => {
-        compile_error!("a tick box needs a getter, as in `Tick(SettingsSection::Orders) => offers_gift_wrap`");
     };
     ($setting:expr, Days($default:expr) => $name:ident) => {
         pub fn $name(&self) -> u16 {
@@ -145,7 +139,7 @@ settings! {
         desk_fakes.unpaid_copies, desk_fakes.unpaid_copies_hint(default_text);
     /// The senders of fake orders; see [`blocked_senders`](crate::blocked_senders).
     BlockedSenders: "blocked_senders", Internal(TABLE), desk_fakes.blocked_senders;
-    Prepayment: "prepayment", Tick(SettingsSection::Payment) => takes_prepayment,
+    Prepayment: "prepayment", Tick => takes_prepayment,
         desk_discounts.prepayment, desk_discounts.prepayment_hint;
     /// The highest discount on new books; empty for that of the shop's country.
     FixedPrices: "fixed_prices", DiscountCap, desk_discounts.fixed_prices, desk_discounts.fixed_prices_hint;
@@ -156,11 +150,11 @@ settings! {
     /// The amounts of the gift cards that are sold online, in cents.
     GiftCardAmounts: "gift_card_amounts", Internal(LINE), desk_gift_cards.amounts;
     /// Whether the shop gets mails about its orders.
-    ShopMails: "shop_mails", Tick(SettingsSection::Orders) => mails_the_shop, desk_settings.shop_mails, desk_settings.shop_mails_hint;
+    ShopMails: "shop_mails", Tick => mails_the_shop, desk_settings.shop_mails, desk_settings.shop_mails_hint;
     /// Whether unknown ISBNs are sent to library catalogues.
-    IsbnLookup: "isbn_lookup", Tick(SettingsSection::Shop) => has_isbn_lookup, used_books.lookup, used_books.lookup_hint;
+    IsbnLookup: "isbn_lookup", Tick => has_isbn_lookup, used_books.lookup, used_books.lookup_hint;
     /// Whether sellers may enter used copies.
-    SellersAddCopies: "sellers_add_copies", Tick(SettingsSection::Shop) => sellers_may_add_copies,
+    SellersAddCopies: "sellers_add_copies", Tick => sellers_may_add_copies,
         used_books.sellers_add_copies, used_books.sellers_add_copies_hint;
     /// A supplier on each line: `name; e-mail; cut-off; working days`.
     Suppliers: "suppliers", Table, desk_supply.suppliers;
@@ -169,7 +163,7 @@ settings! {
     SupplierLayouts: "supplier_layouts", Internal(TABLE), desk_supply.suppliers;
     /// The language of the mails to the shop.
     Language: "language", Language, desk_settings.shop_language;
-    /// How customers pay an invoice, such as the bank account.
+    /// How customers pay an invoice: the bank account, or any other instruction.
     Bank: "bank", Paragraph, desk_settings.bank, desk_settings.bank_hint;
     /// Its VAT or tax number, for invoices.
     TaxNumber: "tax_number", Line, desk_settings.tax_number, desk_documents.tax_number_hint;

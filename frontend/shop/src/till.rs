@@ -30,6 +30,7 @@ use crate::common::derived_key;
 use crate::common::upload_answers::UploadAnswers;
 use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};
 use domain::Money;
+use domain::event::EventKind;
 use domain::order::{Order, Purchase};
 use domain::sale::{Basket, QuoteLine};
 use domain::till::TillLine;
@@ -46,6 +47,8 @@ const CONCURRENT_SALES: usize = 32;
 const CONCURRENCY: usize = 8;
 /// Maximum lines that are imported or undone at once. Their books are read together.
 const PART_LINES: usize = 2_000;
+/// Maximum characters of a receipt's number that an order keeps.
+const MAX_RECEIPT_CHARS: usize = 64;
 /// Time after which a request begins no further line, so that staff see progress.
 const TIME_LIMIT: Duration = Duration::from_secs(10);
 /// Time between two looks for sales that were interrupted.
@@ -118,7 +121,12 @@ impl Till {
             ..Purchase::new(id, Buyer::till(), Basket::single(book.id, quantity))
         };
         let bought = self.counter.checkout.buy_with_id(purchase, None, None, &mut Seen::default()).await?;
-        Ok(self.counter.complete(bought.receipt.order, by).await?)
+        let mut order = bought.receipt.order;
+        if !line.receipt.is_empty() && order.till_receipt().is_none() {
+            let receipt = EventKind::RungUp(line.receipt.chars().take(MAX_RECEIPT_CHARS).collect());
+            order = self.counter.orders.orders.add_event(&order, receipt, by.clone()).await?;
+        }
+        Ok(self.counter.complete(order, by).await?)
     }
 
     /// Marks the sales of an interrupted import as handed over, as long as the frontend runs. Until then they look like orders to

@@ -199,9 +199,23 @@ impl Texts {
         LANGUAGES.name(code, self.language).unwrap_or(code).to_owned()
     }
 
+    /// Returns the state of an order from which books have come back.
+    pub fn return_state(self, order: &Order) -> Option<&'static str> {
+        let returns = order.lines.iter().flat_map(|line| order.returns(line.item));
+        let back: u32 =
+            returns.filter(|one| one.disposal != domain::event::Disposal::Kept).map(|one| one.quantity.units()).sum();
+        let is_all = back >= order.open_lines().map(|line| line.quantity.units()).sum();
+        (back > 0 && !order.buys_gift_card())
+            .then(|| if is_all { self.orders().all_returned() } else { self.orders().partly_returned() })
+    }
+
     pub fn fulfilment(self, order: &Order) -> &'static str {
         let is_collected = order.terms.is_some() && !order.is_delivery();
+        if let Some(state) = self.return_state(order) {
+            return state;
+        }
         match order.fulfilment() {
+            Fulfilment::Cancelled if order.is_wholly_replaced() => self.orders().replaced(),
             Fulfilment::Packed | Fulfilment::Shipped if order.buys_gift_card() => self.gift_cards().issued(),
             Fulfilment::Packed if is_collected => self.orders().ready(),
             Fulfilment::Shipped if is_collected => self.orders().collected(),

@@ -265,6 +265,7 @@ fn only_work_for_one_request_may_fail_alone() {
         "frontend/tier-clients/src/cache/single_flight.rs",
         "frontend/tier-clients/src/objects.rs",
         "frontend/desk-office/src/settings/backups.rs",
+        "frontend/desk-system/src/demo.rs",
         "frontend/operations/src/backups/child.rs",
     ];
     assert_eq!(files, expected.map(PathBuf::from).into());

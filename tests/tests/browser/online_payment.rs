@@ -141,7 +141,8 @@ async fn hand_over_and_take_one_copy_back(bookseller: &Visitor<'_>, order: &Plac
     order.document(&shop.service, 0).await;
 
     bookseller.reload_until("Record the return").await;
-    browser.clicks("details:has([value=returned]) > summary").await;
+    browser.clicks(".order-more > summary").await;
+    browser.clicks(".order-more details:has([value=returned]) > summary").await;
     bookseller.check("If you credit the price, it will be refunded to the customer’s card automatically").await;
     browser.types("form:has([value=returned]) [name=quantity]", "1").await;
     browser.clicks("form:has([value=returned]) button").await;

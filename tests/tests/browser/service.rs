@@ -206,7 +206,7 @@ async fn journey(way: Way, is_german: bool) {
     journey.guest_withdraws_and_is_refunded(&order).await;
     journey.member_collects_and_deletes_the_account().await;
     for (path, text) in [
-        ("/desk/settings", ["Mail server", "Mailserver"]),
+        ("/desk/settings/mail", ["Mail server", "Mailserver"]),
         ("/desk/staff", ["Role", "Rolle"]),
         ("/desk/alarms", ["Send a test alarm", "Probealarm senden"]),
         ("/desk/books/new", ["Publisher", "Verlag"]),

@@ -215,17 +215,17 @@ async fn online_orders(shop: &PayingShop, language: &'static str) {
     };
     let (order, placed) = place("paid").await;
     shop.pay(&placed).await;
-    order.wait_for_mails(2).await;
+    order.wait_for_mails(1).await;
     // The mail about the cancellation says how far the refund has come.
     shop.stripe.inject(Fault::RateLimit, Operation::CreateRefund, Times::UntilCleared);
     order.post(303, &format!("{}/cancel", placed.link), &[("item", "2")]).await;
-    order.wait_for_mails(3).await;
+    order.wait_for_mails(2).await;
     shop.stripe.clear_faults();
     let mut snapshot = order.snapshot();
     for (number, placeholder) in order.wait_for_documents(2).await.iter().zip(["[invoice]", "[credit note]"]) {
         snapshot.hide(number, placeholder);
     }
-    for mail in &order.wait_for_mails(4).await[..4] {
+    for mail in &order.wait_for_mails(3).await[..3] {
         snapshot.add_mail(mail);
     }
     snapshot.assert("online");

@@ -5,7 +5,7 @@ use tests::counter::Clerk;
 use tests::online::PayingShop;
 use tests::service::{STOCK, Service};
 use tests::trade::{PlacedOrder, address};
-use tests::{assert_lacks_wording, plain_text};
+use tests::{assert_lacks_wording, hidden, plain_text, till};
 
 /// Returns these columns of each row of a file with semicolons.
 async fn columns(service: &Service, path: &str, names: &[&str]) -> Vec<String> {
@@ -70,7 +70,11 @@ async fn unpaid_and_test_orders_are_no_sales_and_take_no_invoice_number() {
     let numbers = columns(service, "/desk/reports/invoices.csv", &["number"]).await;
     assert!(numbers[0].ends_with("-000001") && numbers[1] == format!("TEST-{}", numbers[0]), "{numbers:?}");
     assert_eq!(columns(service, "/desk/reports/reorder.csv", &["id", "sold"]).await, ["2|1"]);
-    service.desk.opens("/desk/reports").await.has_text(&["Sales €10.70", "Total €0.00"]);
+    service.desk.opens("/desk/reports").await.has_text(&[
+        "One test payment (€21.40)",
+        "All sales €10.70",
+        "Money received €0.00",
+    ]);
     service.desk.opens("/desk/today").await.has_text(&["Last 7 days €10.70"]);
 }
 
@@ -101,4 +105,23 @@ async fn an_invoice_waits_for_the_name_of_the_shop() {
     order.advance(&service, "packed").await;
     service.desk.opens(&order.desk).await.has_text(&["on hold until the shop’s name is entered in the settings"]);
     assert_eq!(columns(&service, "/desk/reports/invoices.csv", &["number"]).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn counter_sales_have_their_own_tab_and_show_their_receipt() {
+    let service = Service::start_with(small_shop()).await;
+    PlacedOrder::place(&service, &[(2, 1)], None).await;
+    till::import(&service.desk, &till::sale_just_now("R-4711", "9780306406157")).await;
+
+    let orders = service.desk.opens("/desk/orders").await;
+    orders.has_text(&["All 1 To pack 1 Counter sales 1"]);
+    assert_lacks_wording(&plain_text(&orders.text), &["Walk-in customer"]);
+    for path in ["/desk/orders?handover=counter", "/desk/orders?q=R-4711"] {
+        service.desk.opens(path).await.has_text(&["Walk-in customer Receipt R-4711"]);
+    }
+    // The page downloads what it shows, and a program gets all orders.
+    assert_eq!(hidden(&orders.text, "counter").as_deref(), Some("no"));
+    for (path, rows) in [("/desk/orders.csv?counter=no", 2), ("/desk/orders.csv", 3)] {
+        assert_eq!(service.desk.opens(path).await.text.lines().count(), rows);
+    }
 }

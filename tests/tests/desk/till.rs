@@ -275,7 +275,7 @@ async fn a_line_keeps_its_total_and_is_found_by_its_title() {
     assert_eq!((imported.integer("/sales"), imported.integer("/other_goods")), (1, 1));
     Question::about(&desk.opens(PAGE).await, "2").answer(desk, "Yes, take it from the stock").await;
     assert_stock(&api, [(2, 0), (0, 0), (1, 0)]).await;
-    service.desk.wait_for_text("/desk/reports", &["Sales €19.00"]).await;
+    service.desk.wait_for_text("/desk/reports", &["All sales €19.00"]).await;
     assert_eq!(send_sales(&api, "", &rows).await.integer("/known"), 3);
 
     go_on(desk, &desk.opens(PAGE).await, &[]).await.has_text(&["The import is undone"]);
@@ -290,5 +290,5 @@ async fn a_line_keeps_its_total_and_is_found_by_its_title() {
     send_sales(&api, "", &row(time, "Voided")).await.has_status(200);
     Question::about(&desk.opens(PAGE).await, "4").answer(desk, "Put it back on sale").await;
     assert_stock(&api, [(5, 0), (1, 0), (1, 0)]).await;
-    service.desk.wait_for_text("/desk/reports", &["Sales €0.00"]).await;
+    service.desk.wait_for_text("/desk/reports", &["All sales €0.00"]).await;
 }

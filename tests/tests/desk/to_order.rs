@@ -123,9 +123,9 @@ async fn a_copy_that_is_not_there_is_ordered_again_and_reaches_nobody_else() {
     }
     let mail = service.mail("elif@example.org", "We’re reordering a book for you").await;
     service.desk.wait_for_text(&service.link(&mail), &["damaged or missing", "Total €17.90"]).await;
-    for to in ["elif@example.org", "tom@example.org"] {
-        service.mail(to, "One of your books was damaged or missing").await;
-    }
+    // Tom keeps a part of his order. Elif's only book has moved, so she needs no second mail.
+    service.mail("tom@example.org", "One of your books was damaged or missing").await;
+    assert!(service.subjects("elif@example.org").iter().all(|subject| !subject.starts_with("Order c")));
     service.desk.wait_for_text(PAGE, &["1 title, 3 copies"]).await;
     wait_for_stock(&service.shop, &[5, 1, 3, 0]).await;
     receives(&service, &[BADGER]).await.has_text(&["Put aside for A3."]);

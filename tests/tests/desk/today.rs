@@ -19,11 +19,8 @@ async fn today_and_the_reports_count_the_work_and_the_sales() {
     assert_eq!(service.desk.opens("/desk/badges").await.json()["orders"], 1);
 
     let report = service.desk.opens("/desk/reports").await.text;
-    assert_has(
-        &plain_text(&report),
-        &["Sales €78.80 Orders 4 Copies sold 6 Average order €19.70", "Card €10.70 Total €10.70"],
-    );
-    assert_has(&plain_text(&report), &["Emma Austen 5 15 Kim Kipling 1 0"]);
+    assert_has(&plain_text(&report), &["Website €78.80 6 copies in 4 orders", "Money received €10.70 Card €10.70"]);
+    assert_has(&plain_text(&report), &["Emma Austen 5 0 5 15 Kim Kipling 1 0 1 0"]);
     let takings = service.desk.opens("/desk/reports/takings.csv?separator=semicolon").await.text;
     assert!(takings.ends_with(";7;10,00;0,70;10,70;€;DE;;card;;\r\n"), "{takings}");
 
@@ -31,7 +28,7 @@ async fn today_and_the_reports_count_the_work_and_the_sales() {
     service.submits(&orders[0].desk, &[("to", "cancelled"), ("sure", "yes")]).await;
     assert_has(&plain_text(&service.shows("/desk/today", "Nothing to pack.").await.text), &["Last 7 days €46.70"]);
     let long_ago = service.desk.opens("/desk/reports?from=2001-01-01&to=2001-12-31").await.text;
-    assert_has(&plain_text(&long_ago), &["Sales €0.00 Orders 0", "Nothing was sold in this period."]);
+    assert_has(&plain_text(&long_ago), &["All sales €0.00 0 copies", "Nothing was sold in this period."]);
     for (query, reason) in [("from=2027-02-30", "the earlier one first"), ("from=2001-01-01", "up to ten years")] {
         let refused = service.desk.opens(&format!("/desk/reports?{query}")).await;
         refused.has_status(422);

@@ -14,6 +14,7 @@ use tests::commands::{back_up, done, output_text, restore};
 use tests::counter::{Clerk, list_of};
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::{TASK_TIMEOUT, until_status};
+use tests::settings::page_of;
 use tests::{Answer, Cluster, Ports, ShiftedClock, wait_until};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data");
@@ -139,15 +140,15 @@ async fn reads_staff_and_settings(shop: &Cluster, expected: &Value) {
         let value = value.as_str().expect("a text");
         let (path, fields) = match name.as_str() {
             "terms" => ("/desk/settings/legal/terms", vec![format!(">{value}</textarea>")]),
-            "bank" => ("/desk/settings", vec![format!(">{value}</textarea>")]),
+            "bank" => (page_of(name), vec![format!(">{value}</textarea>")]),
             "address" => {
                 let parts = [("street", "Buchgasse 2"), ("postal_code", "10115"), ("city", "Berlin")];
-                ("/desk/settings", parts.map(|(part, text)| format!("name=\"address.{part}\" value=\"{text}\"")).into())
+                (page_of(name), parts.map(|(part, text)| format!("name=\"address.{part}\" value=\"{text}\"")).into())
             }
             "country" | "currency" | "delivery" | "vat" => {
-                ("/desk/settings", vec![format!("name=\"{name}.shown\" value=\"{value}\"")])
+                (page_of(name), vec![format!("name=\"{name}.shown\" value=\"{value}\"")])
             }
-            _ => ("/desk/settings", vec![format!("name=\"{name}\" value=\"{value}\"")]),
+            _ => (page_of(name), vec![format!("name=\"{name}\" value=\"{value}\"")]),
         };
         let page = desk.opens(path).await;
         assert!(fields.iter().all(|field| page.text.contains(field)), "{fields:?}: {page}");

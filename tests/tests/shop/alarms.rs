@@ -193,7 +193,7 @@ async fn faults_of_stock_disk_certificate_payment_and_mail_are_announced_once() 
         ("stranded_units", "Copies that can’t be sold", "bookend catalog retire catalogB"),
         ("disk orderB", "Data at its size limit", "Raise or remove MOST_DATA_MIB"),
         ("certificate", "Certificate expiring", "Renew the certificate"),
-        ("payment", "Online payment failing", "/desk/settings#stripe_key"),
+        ("payment", "Online payment failing", "/desk/settings/payment#stripe_key"),
     ];
     for (_, title, remedy) in alarms {
         assert_has(&owner.reads(title).await, &[remedy]);

@@ -84,7 +84,7 @@ async fn two_administrators_undo_nothing_of_each_other_and_their_changes_are_rec
     let opened = ann.opens(SETTINGS).await;
     save(&bob, &opened, &[("bank", "Account <2>"), ("smtp_password", "open sesame")]).await.has_status(303);
     save(&ann, &opened, &[("bank", "Account 1"), ("hours", "9 to 5"), ("smtp_password", "")]).await.has_status(303);
-    let both = ann.opens(SETTINGS).await.text;
+    let both = ann.opens("/desk/settings/payment").await.text + &ann.opens("/desk/settings/shop").await.text;
     assert!(both.contains(">Account &#60;2&#62;</textarea>") && both.contains(">9 to 5</textarea>"), "{both}");
 
     let conflict = save(&ann, &opened, &[("bank", "Account 3")]).await;
@@ -136,7 +136,7 @@ async fn a_plain_mail_password_leaves_the_files_and_can_be_removed() {
     let ann = at_desk(&shop, "Ann").await;
     let has_password_after = async |fields: &[(&str, &str)]| {
         sends_from(&ann, SETTINGS, SETTINGS, fields).await.has_status(303);
-        ann.opens(SETTINGS).await.text.contains("A password has been saved.")
+        ann.opens("/desk/settings/mail").await.text.contains("A password has been saved.")
     };
     assert!(has_password_after(&[("smtp", "127.0.0.1:1"), ("smtp_password", "")]).await);
     assert!(!has_password_after(&[("smtp", "127.0.0.1:2"), ("smtp_password", "")]).await);

@@ -48,7 +48,7 @@ pub struct Entry {
     pub kind: u32,
     /// The name of each [`Tab`] that has the order, with its time there.
     tabs: BTreeMap<String, u64>,
-    /// The lists of its books, documents, parcel and online payment. They are not counted.
+    /// The lists of its books, documents, parcel, online payment and till receipt. They are not counted.
     keys: BTreeSet<String>,
     /// The copies that are neither cancelled nor credited.
     sold: Vec<(ItemId, u32)>,
@@ -95,7 +95,7 @@ impl Entry {
         let documents = order.documents().map(|(_, document)| document_list(&document.number()));
         let is_erased = order.has_event(&EventKind::Erased);
         let payments = order.charges().into_iter().filter(|_| !is_erased).map(|charge| charge.payment.0.as_str());
-        let references = payments.chain(order.tracking().map(Tracking::number)).filter_map(reference_list);
+        let references = payments.chain(order.tracking().map(Tracking::number)).chain(order.till_receipt());
         let is_sale = order.counts_as_sale();
         let amounts = order.payable_amounts();
         let taxes = (is_sale && order.is_delivery()).then(|| order.taxes()).filter(|taxes| taxes.exemption.is_none());
@@ -105,7 +105,7 @@ impl Entry {
             created_ms: order.created_ms,
             kind: kind_bit(HandoverFilter::from_order(order), PaymentFilter::from_order(order)),
             tabs: tabs.map(|tab| (tab.name().to_owned(), tab.position(order).since_ms)).collect(),
-            keys: books.chain(documents).chain(references).collect(),
+            keys: books.chain(documents).chain(references.filter_map(reference_list)).collect(),
             sold: order
                 .payable()
                 .lines
@@ -182,7 +182,7 @@ pub fn part_country(part: u32) -> Option<Country> {
     std::str::from_utf8(&part.to_be_bytes()[2..]).ok()?.parse().ok()
 }
 
-/// The name of the list of the orders with this tracking number or id of a payment.
+/// The name of the list of the orders with this tracking number, id of a payment or number of a receipt.
 pub fn reference_list(text: &str) -> Option<String> {
     let letters: String = parcel_number(text).chars().filter(char::is_ascii_alphanumeric).collect();
     (!letters.is_empty()).then(|| format!("reference:{}", letters.to_ascii_uppercase()))
@@ -211,6 +211,7 @@ pub fn kind_mask(filter: &OrderFilter) -> u32 {
     for handover in [HandoverFilter::Collection, HandoverFilter::Delivery, HandoverFilter::Counter] {
         for payment in [None, Some(Paid), Some(Due), Some(RefundDue), Some(Refunded)] {
             let is_selected = filter.handover.is_none_or(|selected| selected == handover)
+                && !(filter.is_without_counter && handover == HandoverFilter::Counter)
                 && filter.payment.is_none_or(|selected| Some(selected) == payment);
             if is_selected {
                 mask |= kind_bit(handover, payment);

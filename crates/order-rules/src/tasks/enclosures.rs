@@ -4,7 +4,7 @@
 //! document for which no such mail is to come gets one of its own.
 
 use super::mails;
-use crate::online_payment;
+use crate::{balances, online_payment};
 use domain::Fulfilment;
 use domain::billing::{Document, DocumentKind};
 use domain::event::{EventKind, Mail};
@@ -20,6 +20,7 @@ pub const fn is_carrier(mail: Mail) -> bool {
         | Mail::Uncollected
         | Mail::Refunded(_)
         | Mail::Reissue(_)
+        | Mail::GiftCard(_)
         | Mail::Document(_) => true,
         Mail::Received
         | Mail::Changed(_)
@@ -29,7 +30,6 @@ pub const fn is_carrier(mail: Mail) -> bool {
         | Mail::Reversed(_)
         | Mail::Tracking(_)
         | Mail::Reminder
-        | Mail::GiftCard(_)
         | Mail::Arrived
         | Mail::Postponed(_)
         | Mail::Unobtainable(_) => false,
@@ -118,7 +118,14 @@ fn is_carrier_ahead(order: &Order, document: &Document) -> bool {
     };
     match document.kind() {
         DocumentKind::Invoice => is_step_ahead && document.index == 0,
-        DocumentKind::CreditNote => order.refund_due_cents() > online_payment::pending_cents(order),
+        DocumentKind::CreditNote => {
+            order.refund_due_cents() > online_payment::pending_cents(order) || is_store_credit_ahead(order)
+        }
         DocumentKind::Reversal => false,
     }
+}
+
+/// Whether store credit is being issued. Its mail brings the credit note.
+fn is_store_credit_ahead(order: &Order) -> bool {
+    order.cards().into_iter().any(|card| !balances::is_ready(order, card.key) && !balances::is_revoked(order, card.key))
 }

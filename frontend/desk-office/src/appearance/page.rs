@@ -76,7 +76,6 @@ pub(super) struct View {
 #[template(path = "pages/desk/appearance.html")]
 struct AppearancePage {
     frame: DeskFrame,
-    settings_tab: &'static str,
     words: DeskAppearanceTexts,
     view: View,
     draft: Draft,
@@ -144,7 +143,6 @@ pub(super) async fn render(desk: &Desk, status: StatusCode, view: View) -> PageR
     let draft = shop.settings.draft(&view.form);
     let page = AppearancePage {
         frame: desk.frame(Section::Settings, texts.desk_appearance().title()),
-        settings_tab: "appearance",
         words: texts.desk_appearance(),
         accent: draft.texts[&Setting::Accent].parse().map(Accent).unwrap_or_default(),
         draft,

@@ -1,7 +1,8 @@
 //! The routes of the settings, staff and API tokens.
 
-use crate::settings::{self, backups, checklist, guarantee, legal, offsite, test_mail, zip_table};
+use crate::settings::{self, backups, checklist, guarantee, index, legal, offsite, rates, test_mail, zip_table};
 use crate::staff::{self, tokens};
+use ::settings::SettingsSection;
 use desk::endpoint::{DeskEndpoint, page_at};
 
 const LEGAL_TEXTS: [&str; 5] = [
@@ -23,9 +24,14 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     let mut endpoints = vec![
         page_at("/desk/settings")
             .body_up_to(settings::FORM_BYTES)
-            .read(settings::show)
+            .read(index::show)
             .post(settings::change)
             .example("token=x&name=Bookend"),
+        page_at(rates::PATH)
+            .body_up_to(settings::FORM_BYTES)
+            .read(rates::show)
+            .post(rates::change)
+            .example("token=x&delivery.shown=DE+3&up=0"),
         page_at("/desk/settings/legal/guarantee")
             .read(guarantee::show)
             .post(guarantee::remove)
@@ -49,6 +55,12 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
         // No HEAD: a download is recorded.
         page_at("/desk/settings/backups/{name}").get(backups::download),
     ];
+    // A form that is refused is shown at the address of its section.
+    let section = |section: SettingsSection| {
+        let page = page_at(section.path()).body_up_to(settings::FORM_BYTES);
+        page.read(settings::show).post(settings::change).example("token=x&name=Bookend")
+    };
+    endpoints.extend(SettingsSection::ALL.map(section));
     endpoints.extend(LEGAL_TEXTS.map(legal_text));
     endpoints
 }

@@ -27,7 +27,7 @@ fn field(texts: Texts, setting: Setting) -> Field {
         Kind::Paragraph => Control::Lines(3),
         Kind::Table => Control::Lines(6),
         Kind::Page => Control::Lines(24),
-        Kind::Tick(_) => Control::Tick,
+        Kind::Tick => Control::Tick,
         Kind::Days(_) | Kind::OptionalDays | Kind::Copies(_) | Kind::DiscountCap | Kind::Period(..) => {
             Control::Keyboard("numeric")
         }

@@ -1,4 +1,4 @@
-//! The fields of the section "Shop". Its country decides the form of the address, and proposes the time zone and the currency.
+//! The fields of the section "Shop details". Its country decides the form of the address, and proposes the time zone and the currency.
 
 use super::choices;
 use super::page::Entries;
@@ -13,45 +13,42 @@ use shop::admin::currency_lock::CurrencyLock;
 use text::Texts;
 use web::field::{Control, Field};
 
-/// Returns the fields, and the names and values of the hidden ones.
-pub(super) fn fields(
-    desk: &Desk,
-    entries: &Entries,
-    lock: Option<CurrencyLock>,
-) -> (Vec<Field>, Vec<(String, String)>) {
-    let texts = desk.texts;
-    let field = |setting| entries.field(texts, setting).with_class("third");
-    let stored_country = &entries.draft.stored[&Setting::Country];
-    let is_new = stored_country.is_empty();
-    let mut country_field = field(Setting::Country);
-    if is_new && country_field.value.is_empty() {
-        country_field.value = default_country().map(String::from).unwrap_or_default();
-    }
-    let country: Option<Country> = country_field.value.to_uppercase().parse().ok();
-    let chosen = country.map_or_else(|| country_field.value.clone(), String::from);
-    country_field.control = Control::Choice(choices::select(choices::shop_countries(texts), &chosen));
+/// Returns the text of the country. A new shop starts with that of its server.
+fn country_text(entries: &Entries) -> String {
+    let text = &entries.draft.texts[&Setting::Country];
+    let is_new = text.is_empty() && entries.draft.stored[&Setting::Country].is_empty();
+    default_country().filter(|_| is_new).map_or_else(|| text.clone(), String::from)
+}
 
-    let mut region = field(Setting::Region).with_class("third region");
-    let code = country.and_then(|country| region_code(country, &region.value)).unwrap_or_default();
-    region.control = Control::Choice(choices::select(choices::shop_regions(texts, country), code));
+fn country(entries: &Entries) -> Option<Country> {
+    country_text(entries).to_uppercase().parse().ok()
+}
 
-    let mut zone = field(Setting::TimeZone);
+fn chosen_region(entries: &Entries) -> &'static str {
+    country(entries)
+        .and_then(|country| region_code(country, &entries.draft.texts[&Setting::Region]))
+        .unwrap_or_default()
+}
+
+pub(super) fn country_field(entries: &Entries, texts: Texts) -> Field {
+    let chosen = country(entries).map_or_else(|| country_text(entries), String::from);
+    let list = choices::select(choices::shop_countries(texts), &chosen);
+    entries.field(texts, Setting::Country).with_class("third").with_control(Control::Choice(list))
+}
+
+pub(super) fn region(entries: &Entries, texts: Texts) -> Field {
+    let list = choices::select(choices::shop_regions(texts, country(entries)), chosen_region(entries));
+    entries.field(texts, Setting::Region).with_class("third region").with_control(Control::Choice(list))
+}
+
+pub(super) fn time_zone(entries: &Entries, texts: Texts) -> Field {
+    let is_new = entries.draft.stored[&Setting::Country].is_empty();
     let no_zone = if is_new { texts.desk_settings().as_in_country() } else { texts.desk_settings().no_time_zone() };
-    zone.control = Control::Choice(choices::select(choices::time_zones(no_zone), &zone.value));
-
-    let mut fields = vec![field(Setting::Name), field(Setting::Email), field(Setting::Phone)];
-    fields.extend([country_field, zone, currency(desk, entries, lock)]);
-    fields.extend(address(entries.field(texts, Setting::Address), country, code, texts));
-    fields.extend([region, entries.field(texts, Setting::Hours), entries.field(texts, Setting::Notice)]);
-    let hidden = vec![
-        ("country.shown".to_owned(), stored_country.clone()),
-        ("currency.shown".to_owned(), code_of(&desk.shop.currency).to_owned()),
-    ];
-    (fields, hidden)
+    entries.choice(texts, Setting::TimeZone, choices::time_zones(no_zone)).with_class("third")
 }
 
 /// Returns the field of the currency, which shows the one in force.
-fn currency(desk: &Desk, entries: &Entries, lock: Option<CurrencyLock>) -> Field {
+pub(super) fn currency(desk: &Desk, entries: &Entries, lock: Option<CurrencyLock>) -> Field {
     let texts = desk.texts;
     let words = texts.desk_settings();
     let is_open =
@@ -70,7 +67,8 @@ fn currency(desk: &Desk, entries: &Entries, lock: Option<CurrencyLock>) -> Field
 }
 
 /// Returns the parts of the address, or its one field if the text does not have the country's format.
-fn address(whole: Field, country: Option<Country>, region: &str, texts: Texts) -> Vec<Field> {
+pub(super) fn address(entries: &Entries, texts: Texts) -> Vec<Field> {
+    let (whole, country, region) = (entries.field(texts, Setting::Address), country(entries), chosen_region(entries));
     let Some(parts) = AddressFields::from_text(&whole.value, country, region) else { return vec![whole] };
     let format = format_of(country);
     let part = |name, part, value, class| Field {

@@ -1,4 +1,4 @@
-//! Reads the form of `/desk/settings`.
+//! Reads a form of the settings.
 //!
 //! A field that has the name of a setting is its text, so programs can post any setting. The page sends some settings in parts,
 //! whose names begin with that of the setting and a dot: `smtp.port`, `delivery.0.price`. They replace the text.
@@ -27,7 +27,14 @@ pub(super) const INVOICE_QUESTION: &str = "delivery.invoice_for";
 /// Maximum rows of a table. No text of a setting has room for more.
 const MAX_ROWS: usize = 4_000;
 
-type Fields = BTreeMap<String, String>;
+/// The hidden fields with which version 0.6 says that a form had these tick boxes.
+const FORMER_BOXES: [(&str, &[Setting]); 3] = [
+    ("shop.ticks", &[Setting::IsbnLookup, Setting::SellersAddCopies]),
+    ("payment.ticks", &[Setting::Prepayment]),
+    ("orders.ticks", &[Setting::ShopMails, Setting::LapseDays]),
+];
+
+pub(super) type Fields = BTreeMap<String, String>;
 
 /// The button that has sent the form.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -58,7 +65,7 @@ pub(super) struct Submission {
     pub(super) form: SettingsForm,
     /// The section that is saved by itself; `None` for a form with any settings.
     pub(super) section: Option<SettingsSection>,
-    /// Whether the page's script has added the other sections with unsaved entries.
+    /// Whether the form has the entries of other sections too.
     pub(super) is_joint: bool,
     pub(super) action: Action,
     /// The tables whose rows have errors, or are still being edited.
@@ -210,7 +217,7 @@ fn read_action(fields: &mut Fields) -> Action {
 }
 
 /// Removes the fields of a table, and returns its rows in the order of their numbers, which may have gaps.
-fn take_rows(fields: &mut Fields, table: Table) -> Vec<Row> {
+pub(super) fn take_rows(fields: &mut Fields, table: Table) -> Vec<Row> {
     let cell = |name: &str| {
         let (number, column) = name.strip_prefix(table.setting().name())?.strip_prefix('.')?.split_once('.')?;
         let number = number.parse::<usize>().ok().filter(|number| *number < MAX_ROWS)?;
@@ -273,21 +280,20 @@ fn read_mail_server(fields: &mut Fields) {
     fields.insert("smtp".into(), server);
 }
 
-/// Returns the name of the hidden field that says that a form had a section's tick boxes; `None` if the section has none.
-/// A browser sends nothing for a box without a tick.
-pub(super) fn ticks_name(section: SettingsSection) -> Option<String> {
-    section.ticks().next().map(|_| format!("{}.ticks", section.name()))
+/// Returns the name of the hidden field that says that a form had a tick box. A browser sends nothing for a box without a tick.
+pub(super) fn box_name(setting: Setting) -> String {
+    format!("{}.box", setting.name())
 }
 
 fn read_ticks(fields: &mut Fields) {
-    for section in SettingsSection::ALL {
-        if ticks_name(section).is_some_and(|name| fields.remove(&name).is_some()) {
-            for setting in section.ticks() {
-                fields.entry(setting.name().into()).or_default();
-            }
-            if section == SettingsSection::Orders {
-                read_lapse(fields);
-            }
+    let mut boxes: Vec<Setting> =
+        Setting::ALL.into_iter().filter(|setting| fields.remove(&box_name(*setting)).is_some()).collect();
+    boxes.extend(FORMER_BOXES.into_iter().filter(|(name, _)| fields.remove(*name).is_some()).flat_map(|(_, all)| all));
+    for setting in boxes {
+        if setting == Setting::LapseDays {
+            read_lapse(fields);
+        } else if setting.kind() == Kind::Tick {
+            fields.entry(setting.name().into()).or_default();
         }
     }
 }

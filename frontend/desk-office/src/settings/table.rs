@@ -107,19 +107,19 @@ impl TableView {
 }
 
 /// The columns of a table, each with its list if it has one.
-struct Columns {
+pub(super) struct Columns {
     table: Table,
     lists: Vec<(Column, Vec<ChoiceGroup>)>,
     texts: Texts,
 }
 
 impl Columns {
-    fn new(table: Table, rows: &[Row], settings: &ShopSettings, texts: Texts) -> Self {
+    pub(super) fn new(table: Table, rows: &[Row], settings: &ShopSettings, texts: Texts) -> Self {
         let lists = table.columns().iter().map(|column| (*column, list(*column, rows, settings, texts))).collect();
         Self { table, lists, texts }
     }
 
-    fn row(&self, number: &str, row: &Row, errors: &[&CellError], has_full_lists: bool) -> RowView {
+    pub(super) fn row(&self, number: &str, row: &Row, errors: &[&CellError], has_full_lists: bool) -> RowView {
         let name = format!("{}.{number}", self.table.setting().name());
         let cell = |(column, list): &(Column, Vec<ChoiceGroup>)| {
             let value = row.get(*column);

@@ -101,11 +101,24 @@ impl OrderPage<'_> {
     }
 
     fn can_remove(&self) -> bool {
-        corrections::check_unpacked(self.order).is_ok()
+        corrections::check_unpacked(self.order).is_ok() && !self.next.is_cancellation()
     }
 
     fn may_be_fake(&self) -> bool {
-        order_rules::unpaid::may_be_fake(self.order)
+        order_rules::unpaid::may_be_fake(self.order) && !self.next.is_cancellation()
+    }
+
+    fn has_wrong_tracking(&self) -> bool {
+        self.late_tracking().is_some_and(|fields| !fields.invalid.is_empty())
+    }
+
+    /// Until money or books have changed hands, cancelling is all that a customer's request needs.
+    fn offers_withdrawal(&self) -> bool {
+        self.withdrawals.can_record && (self.order.fulfilment() == Fulfilment::Shipped || self.order.paid_cents() > 0)
+    }
+
+    fn offers_exemption(&self) -> bool {
+        !self.tax.choices.is_empty() && !self.order.buys_gift_card() && !self.next.is_cancellation()
     }
 
     fn is_marked_aside(&self) -> bool {
@@ -125,8 +138,11 @@ impl OrderPage<'_> {
             || self.can_cancel
             || self.can_block_sender
             || !self.returns.is_empty()
-            || !self.tax.choices.is_empty()
-            || self.withdrawals.can_record
+            || !self.split.replaceable.is_empty()
+            || self.is_marked_aside()
+            || self.may_be_fake()
+            || self.offers_exemption()
+            || self.offers_withdrawal()
             || self.withdrawals.undoable_ms.is_some()
             || self.can_erase()
     }

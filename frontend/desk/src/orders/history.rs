@@ -185,13 +185,12 @@ impl History<'_> {
         let currency: &str = &desk.shop.currency;
         let words = texts.desk_order_page();
         let subject = |mail: &Mail| texts.mail_wording(*mail).subject;
+        let reversal = |entry: String| texts.desk_payments().reversal(entry);
         Some(match event {
             EventKind::Paid(cents) => texts.orders().paid(texts.money(*cents, currency)),
             EventKind::Refunded(cents) => texts.orders().refunded(texts.money(*cents, currency)),
             EventKind::Booked(booking) => payments::describe(texts, currency, *booking),
-            EventKind::Reversed(booking) => {
-                texts.desk_payments().reversal(payments::describe(texts, currency, *booking))
-            }
+            EventKind::Reversed(booking) => reversal(payments::describe(texts, currency, *booking)),
             EventKind::Assessed(_) => texts.tax().assessed().into(),
             EventKind::Exempted(Some(reason)) => texts.tax().no_tax(texts.exemption(*reason)),
             EventKind::Exempted(None) => texts.tax().exemption_removed().into(),
@@ -259,9 +258,7 @@ impl History<'_> {
                 format!("{}: {} × {}", texts.removal_reason(*reason), line.copies.units(), self.title(line.item))
             }
             EventKind::Credited(credit) => describe_credit(texts, currency, order, *credit),
-            EventKind::CreditUndone(credit) => {
-                texts.desk_payments().reversal(describe_credit(texts, currency, order, *credit))
-            }
+            EventKind::CreditUndone(credit) => reversal(describe_credit(texts, currency, order, *credit)),
             EventKind::Reissued(reissue) => texts.corrections().reissued(texts.reissue_reason(reissue.reason)),
             EventKind::DelayAccepted(_) => texts.desk_waiting().delay_accepted().into(),
             EventKind::MarkedFake => texts.desk_fakes().marked().into(),
@@ -271,6 +268,7 @@ impl History<'_> {
             | EventKind::Online(_)
             | EventKind::Balance(_)
             | EventKind::Stepped(_)
+            | EventKind::RungUp(_)
             | EventKind::Reminded
             | EventKind::LaterOrderPlaced
             | EventKind::DeliveryPassedOn

@@ -19,7 +19,7 @@ use pager::{Pager, Sequence};
 use query::{HANDOVERS, ListQuery, PAGE_SIZE, PAYMENTS, PERIODS, handover_value, payment_value};
 use serde::Deserialize;
 use serve::clock;
-use shop::order_reader::listing::{Counts, HandoverFilter, PaymentFilter, Tab};
+use shop::order_reader::listing::{Counts, HandoverFilter, OrderFilter, PaymentFilter, Tab};
 use table::{OrderTable, read_page};
 use text::{Texts, TitledText};
 use web::field::Choice;
@@ -99,7 +99,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     };
     let page = OrdersPage {
         frame: desk.frame(Section::Orders, title),
-        tabs: tabs(texts, query.tab, counts.ok().as_ref()),
+        tabs: tabs(texts, &query, counts.ok().as_ref()),
         tab_parameter: work_lists::parameter(query.tab),
         filters: filters(texts, &query),
         book,
@@ -107,7 +107,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
         sequence: sequence(texts, table.pager.sequence, desk.settings().zone()),
         empty: empty_text(texts, &query),
         outcome,
-        export: query.at_page(1).parameters(),
+        export: ListQuery { is_without_counter: query.hides_counter_sales(), ..query.at_page(1) }.parameters(),
         offers_picking: query.tab == Tab::ToPack && !table.rows.is_empty(),
         has_blocked_senders: !desk.settings().blocked_senders(clock::now_ms()).is_empty(),
         table,
@@ -123,23 +123,36 @@ async fn load_table(desk: &Desk, query: &mut ListQuery) -> Result<OrderTable, Pr
         return Ok(OrderTable { pager: Pager::from_cursor(query, next), ..table });
     }
     let filter = query.filter(desk.settings().zone(), clock::now_ms());
+    let filter = OrderFilter { is_without_counter: filter.is_without_counter || query.hides_counter_sales(), ..filter };
     let part = read_page(query, async |page| desk.shop.order_reader.list(&filter, page).await).await?;
     Ok(OrderTable::new(desk, query, &part).await)
 }
 
-/// Returns the usual tabs, and that of uneven online payments if there are any. Any other list has a tab before them while it
-/// is shown.
-fn tabs(texts: Texts, current: Tab, counts: Option<&Counts>) -> Vec<TabLink> {
+/// Returns the usual tabs that have orders, and that of the sales at the counter. Any other list has a tab while it is shown.
+fn tabs(texts: Texts, query: &ListQuery, counts: Option<&Counts>) -> Vec<TabLink> {
+    let is_counter = query.tab == Tab::All && query.handover == Some(HandoverFilter::Counter);
+    let size = |tab: Tab| {
+        let count = counts?.get(tab);
+        Some(count.orders - if matches!(tab, Tab::All | Tab::Closed) { count.at_counter } else { 0 })
+    };
+    let uneven = Tab::ToDo(ToDo::UnevenPayment);
+    let other = Some(query.tab).filter(|tab| !Tab::MAIN.contains(tab) && *tab != uneven);
+    let is_shown =
+        |tab: &Tab| [Tab::All, query.tab].contains(tab) || size(*tab).map_or(*tab != uneven, |size| size > 0);
     let link = |tab| TabLink {
         name: work_lists::heading(texts, tab),
         href: work_lists::href(tab),
-        count: counts.map(|counts| texts.number(counts.get(tab).orders)),
-        is_current: tab == current,
+        count: size(tab).map(|size| texts.number(size)),
+        is_current: tab == query.tab && !is_counter,
     };
-    let uneven = Some(Tab::ToDo(ToDo::UnevenPayment))
-        .filter(|tab| *tab == current || counts.is_some_and(|counts| counts.get(*tab).orders > 0));
-    let other = Some(current).filter(|tab| !Tab::MAIN.contains(tab) && uneven != Some(*tab));
-    other.into_iter().chain(Tab::MAIN).chain(uneven).map(link).collect()
+    let at_counter = counts.map(|counts| counts.get(Tab::All).at_counter);
+    let counter = (is_counter || at_counter != Some(0)).then(|| TabLink {
+        name: texts.desk_lists().counter_sales(),
+        href: ListQuery { handover: Some(HandoverFilter::Counter), ..ListQuery::default() }.href(),
+        count: at_counter.map(|size| texts.number(size)),
+        is_current: is_counter,
+    });
+    other.into_iter().chain(Tab::MAIN).chain([uneven]).filter(is_shown).map(link).chain(counter).collect()
 }
 
 fn filters(texts: Texts, query: &ListQuery) -> [Filter; 3] {

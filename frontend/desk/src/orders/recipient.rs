@@ -105,7 +105,10 @@ impl CustomerCard {
                     other_orders: (others.total > 0).then(|| (words.other_orders(others.total), latest)),
                 })
             }
-            None if order.is_counter_sale() => Err(words.sold_at_counter().into()),
+            None if order.is_counter_sale() => Err(match order.till_receipt() {
+                Some(number) => format!("{} {}", words.sold_at_counter(), texts.desk_lists().till_receipt(number)),
+                None => words.sold_at_counter().into(),
+            }),
             None if order.terms.is_none() => Err(words.anonymous(order.number.short())),
             None if is_erased => Err(texts.desk_orders().erased().into()),
             None => Err(texts.desk_orders().data_missing().into()),

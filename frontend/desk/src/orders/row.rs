@@ -39,7 +39,7 @@ pub(crate) struct OrderRow {
     /// The customer's name, or why there is none.
     pub(crate) customer: String,
     pub(crate) has_name: bool,
-    /// The e-mail address, or else the phone number; empty without both.
+    /// The e-mail address, or else the phone number, or the number of a till's receipt.
     pub(crate) contact: String,
     /// The first line: `2 × Emma`.
     pub(crate) first_title: String,
@@ -74,6 +74,7 @@ impl OrderRow {
         let (handover_icon, way) = handover(texts, order);
         let country = customer.and_then(|customer| customer.address.as_ref()).map(|address| address.country);
         let abroad = country.filter(|country| settings.country().is_some_and(|home| home != *country));
+        let receipt = || order.till_receipt().map(|number| texts.desk_lists().till_receipt(number));
         let gift = customer.filter(|customer| customer.orders_gift()).map(|_| texts.desk_lists().is_gift());
         Self {
             number: order.number,
@@ -83,7 +84,7 @@ impl OrderRow {
             time: texts.time(order.created_ms, settings.zone()),
             customer: customer.map_or_else(|| missing_name(texts, order).to_owned(), name),
             has_name: customer.is_some(),
-            contact: customer.map(contact).unwrap_or_default(),
+            contact: customer.map(contact).or_else(receipt).unwrap_or_default(),
             first_title,
             other_titles,
             handover_icon,

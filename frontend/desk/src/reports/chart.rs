@@ -4,7 +4,6 @@
 use crate::orders::badges::short_day;
 use askama::Template;
 use domain::calendar::Date;
-use shop::order_reader::listing::DaySales;
 use text::Texts;
 
 /// The height of the highest line above the base line, in pixels.
@@ -15,6 +14,14 @@ const MAX_LINES: u64 = 4;
 const MAX_LABELS: usize = 5;
 /// Maximum days with a bar each. A longer period has a bar for each month.
 const MAX_DAILY_BARS: usize = 62;
+
+/// The sales of a day.
+pub(crate) struct ChartDay {
+    pub(crate) day: Date,
+    pub(crate) cents: u64,
+    /// The part of them that is drawn in the counter's colour.
+    pub(crate) counter_cents: u64,
+}
 
 /// A chart, which renders itself.
 #[derive(Debug, Template)]
@@ -36,6 +43,7 @@ struct Bar {
     centre: String,
     top: u64,
     height: u64,
+    counter_height: u64,
     title: String,
     label: Option<String>,
     is_today: bool,
@@ -46,12 +54,13 @@ struct Column {
     name: String,
     label: String,
     cents: u64,
+    counter_cents: u64,
     is_today: bool,
 }
 
 impl Chart {
     /// Draws these days, which follow each other without a gap.
-    pub(crate) fn from_days(texts: Texts, currency: &str, days: &[DaySales], today: Option<Date>) -> Self {
+    pub(crate) fn from_days(texts: Texts, currency: &str, days: &[ChartDay], today: Option<Date>) -> Self {
         let columns = columns(texts, days, today);
         let best = columns.iter().filter(|column| column.cents > 0).max_by_key(|column| column.cents);
         let highest = best.map_or(10_000, |best| best.cents);
@@ -72,12 +81,14 @@ impl Chart {
         };
         let bar = |(index, column): (usize, &Column)| {
             // A small sale still shows.
+            let counter_height = height(column.counter_cents);
             let height = height(column.cents).max(u64::from(column.cents > 0));
             Bar {
                 left: percent(6 * index + 1),
                 centre: percent(6 * index + 3),
                 top: PLOT_HEIGHT - height,
                 height,
+                counter_height,
                 title: format!("{}: {}", column.name, texts.money(column.cents, currency)),
                 label: (columns.len() - 1 - index).is_multiple_of(label_interval).then(|| column.label.clone()),
                 is_today: column.is_today,
@@ -96,10 +107,10 @@ impl Chart {
     }
 }
 
-fn columns(texts: Texts, days: &[DaySales], today: Option<Date>) -> Vec<Column> {
+fn columns(texts: Texts, days: &[ChartDay], today: Option<Date>) -> Vec<Column> {
     let is_daily = days.len() <= MAX_DAILY_BARS;
     let groups = days.chunk_by(|one, next| !is_daily && one.day.month() == next.day.month());
-    let column = |group: &[DaySales]| {
+    let column = |group: &[ChartDay]| {
         let day = group[0].day;
         let is_today = group.iter().any(|sales| Some(sales.day) == today);
         let (name, label) = if is_daily {
@@ -109,7 +120,9 @@ fn columns(texts: Texts, days: &[DaySales], today: Option<Date>) -> Vec<Column> 
             let name = format!("{} {}", texts.formats().months()[month], day.year());
             (name, format!("{}/{}", day.month(), day.year()))
         };
-        Column { name, label, cents: group.iter().map(|sales| sales.gross_cents).sum(), is_today }
+        let (cents, counter_cents) =
+            (group.iter().map(|sales| sales.cents).sum(), group.iter().map(|sales| sales.counter_cents).sum());
+        Column { name, label, cents, counter_cents, is_today }
     };
     groups.map(column).collect()
 }
@@ -133,8 +146,8 @@ mod tests {
     fn chart(cents: &[u64]) -> Chart {
         let first = parse_day("2026-10-21").expect("a day");
         let sales =
-            |(index, cents): (i32, &u64)| DaySales { day: add_days(first, index), orders: 1, gross_cents: *cents };
-        let days: Vec<DaySales> = (0..).zip(cents).map(sales).collect();
+            |(index, cents): (i32, &u64)| ChartDay { day: add_days(first, index), cents: *cents, counter_cents: 0 };
+        let days: Vec<ChartDay> = (0..).zip(cents).map(sales).collect();
         Chart::from_days(text::ENGLISH, "€", &days, days.last().map(|last| last.day))
     }
 

@@ -5,7 +5,6 @@ use order_rules::report::Period;
 use serde::Deserialize;
 use settings::ShopSettings;
 use text::Texts;
-use web::field::Choice;
 
 /// Days of a report without dates.
 const DEFAULT_DAYS: i32 = 30;
@@ -46,8 +45,8 @@ pub(super) fn presets(texts: Texts, today: Date) -> [(String, Date, Date); 7] {
     let last_year = add_days(today.first_of_year(), -1);
     [
         (texts.desk().today().into(), today, today),
-        (words.last_days(7), add_days(today, -6), today),
-        (words.last_days(DEFAULT_DAYS), add_days(today, 1 - DEFAULT_DAYS), today),
+        (words.days(7), add_days(today, -6), today),
+        (words.days(DEFAULT_DAYS), add_days(today, 1 - DEFAULT_DAYS), today),
         (words.this_month().into(), today.first_of_month(), today),
         (words.last_month().into(), last_month.first_of_month(), last_month),
         (words.this_year().into(), today.first_of_year(), today),
@@ -55,12 +54,15 @@ pub(super) fn presets(texts: Texts, today: Date) -> [(String, Date, Date); 7] {
     ]
 }
 
-/// Returns this month and those of the two years before it.
-pub(super) fn months(texts: Texts, today: Date) -> Vec<Choice> {
-    let days = std::iter::successors(Some(today), |day| day.first_of_month().yesterday().ok()).take(25);
-    days.map(|day| day.strftime("%Y-%m").to_string())
-        .filter_map(|month| Some(Choice::new(&month, texts.date(month.parse().ok()?))))
-        .collect()
+/// Returns the name of a period that is one whole month.
+pub(super) fn month_name(texts: Texts, period: &Period) -> Option<String> {
+    let is_month = period.first == period.first.first_of_month() && period.last == period.first.last_of_month();
+    period.first.strftime("%Y-%m").to_string().parse().ok().filter(|_| is_month).map(|month| texts.date(month))
+}
+
+pub(super) fn days_name(texts: Texts, period: &Period) -> String {
+    let [first, last] = [period.first, period.last].map(|day| texts.day(day));
+    if first == last { first } else { format!("{first} – {last}") }
 }
 
 #[cfg(test)]

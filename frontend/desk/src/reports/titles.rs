@@ -11,6 +11,8 @@ use text::Texts;
 
 /// The discounts of a period, as text.
 pub(super) struct Discounts {
+    /// What all of them have taken off.
+    pub(super) total: String,
     pub(super) rows: Vec<DiscountRow>,
     /// What sale prices have taken off, if anything.
     pub(super) of_sales: Option<String>,
@@ -31,12 +33,16 @@ impl Discounts {
         let sale_cents = all_cents.saturating_sub(report.discounts.iter().map(|total| total.discount_cents).sum());
         let rows = report.discounts.iter().map(|total| DiscountRow {
             name: texts.discount_name(&total.name),
-            orders: texts.number(total.orders),
+            orders: texts.desk_reports().orders(total.orders),
             sales: texts.money(total.sales_cents, currency),
             discount: texts.money(total.discount_cents, currency),
         });
         let of_sales = (sale_cents > 0).then(|| texts.money(sale_cents, currency));
-        (of_sales.is_some() || !report.discounts.is_empty()).then(|| Self { rows: rows.collect(), of_sales })
+        (of_sales.is_some() || !report.discounts.is_empty()).then(|| Self {
+            total: texts.money(all_cents, currency),
+            rows: rows.collect(),
+            of_sales,
+        })
     }
 }
 

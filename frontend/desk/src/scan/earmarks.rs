@@ -11,6 +11,7 @@ use super::row::Row;
 use crate::icons::Icon;
 use crate::orders::badges::{Badge, handover};
 use crate::orders::order_numbers;
+use crate::orders::untold::{self, Silence};
 use domain::ItemId;
 use domain::order::Order;
 use order_rules::advance_payment::is_deadline_lifted;
@@ -118,16 +119,16 @@ impl ListEditor<'_> {
     }
 
     /// Returns the sentences about the earmarks of a booked delivery.
-    pub(super) fn describe_earmarks(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<String> {
+    pub(super) async fn describe_earmarks(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<String> {
         let words = self.desk.texts.desk_waiting();
-        let sends_mails = self.desk.settings().sender().is_some();
         let filled = || outcomes.iter().filter(|(_, outcome)| outcome.put_aside > 0).map(|(_, outcome)| &outcome.order);
         // No mail says that a missing copy has been replaced.
         let is_replaced = |order: &Order| is_deadline_lifted(order) && !order.has_lost_copies();
-        let gets_no_mail = |order: &Order| order.release().is_some() && !(sends_mails && order.has_email_address());
-        let untold = filled().filter(|order| is_replaced(order) || gets_no_mail(order));
+        let complete = filled().filter(|order| is_replaced(order) || order.release().is_some());
+        let complete: Vec<_> =
+            complete.map(|order| (order, is_replaced(order).then_some(Silence::NoSuchMail))).collect();
         let mut sentences = Vec::from_iter(order_numbers(filled()).map(|numbers| words.were_put_aside(numbers)));
-        sentences.extend(order_numbers(untold).map(|numbers| words.tell_yourself(numbers)));
+        sentences.extend(untold::advice(self.desk, &complete).await);
         for (item, EarmarkOutcome { order, surplus, next_orders, .. }) in
             outcomes.iter().filter(|(_, outcome)| outcome.surplus > 0)
         {

@@ -424,7 +424,7 @@ impl<'a> PhoneOrder<'a> {
         let hints =
             ContactHints { email: texts.desk_scan().email_hint(), phone: texts.desk_scan().phone_number_hint() };
         let page = PhonePage {
-            frame: self.desk.frame(Section::Scan, texts.desk_scan().phone()),
+            frame: self.desk.frame(Section::PhoneOrder, texts.desk_scan().phone()),
             list: self.list.to_string(),
             back: super::href(&self.list),
             confirmed_email: customer.email_to_confirm(&errors).into(),

@@ -63,7 +63,7 @@ impl ListEditor<'_> {
 
         let received = texts.copies_of(delivery.copies().0, self.desk.texts.titles(delivery.lines.len() as u64));
         let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();
-        sentences.extend(self.describe_earmarks(&earmarks));
+        sentences.extend(self.describe_earmarks(&earmarks).await);
         if shop.stock.on_order.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
             sentences.push(self.desk.texts.desk_waiting().still_on_order().into());
         }

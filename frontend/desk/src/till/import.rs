@@ -117,7 +117,7 @@ fn number(values: &Values, name: &str) -> usize {
 }
 
 fn step_page(desk: &Desk, title: &'static str, hidden: Vec<(&'static str, String)>, step: ImportStage) -> ImportPage {
-    ImportPage { frame: desk.frame(Section::Scan, title), title, notice: None, hidden, step }
+    ImportPage { frame: desk.frame(Section::Till, title), title, notice: None, hidden, step }
 }
 
 /// Shows how far some work has got. After a failure, the same page offers to go on.

@@ -3,13 +3,13 @@
 use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::orders::order_numbers;
 use crate::orders::outcome::refusal;
+use crate::orders::untold::{self, Silence};
 use crate::page::{DeskFrame, Notice, PageResult, Section};
 use crate::scan::encode;
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
 use askama::Template;
 use domain::calendar::{Date, add_days, parse_day};
-use domain::order::Order;
 use domain::supplier::Supplier;
 use domain::waiting::{AwaitedLine, Expectation};
 use domain::{ItemId, OrderNumber, Problem, ProblemKind};
@@ -231,25 +231,20 @@ impl<'a> TitleEditor<'a> {
         {
             tracing::warn!(%error, "the storefront still shows the old date for a delayed title");
         }
-        let untold = changed.iter().copied().filter(|order| self.needs_call(order));
-        let sentences = [
-            order_numbers(changed.iter().copied()).map(|numbers| words.changed(numbers)),
-            order_numbers(untold).map(|numbers| words.ring(numbers)),
-        ];
+        let mut sentences =
+            Vec::from_iter(order_numbers(changed.iter().copied()).map(|numbers| words.changed(numbers)));
+        if matches!(self.what, Remedy::Date | Remedy::Unobtainable) {
+            let is_held = |order| {
+                self.what == Remedy::Date && order_rules::delays::is_announcement_held(order, serve::clock::now_ms())
+            };
+            let orders: Vec<_> =
+                changed.iter().map(|order| (*order, is_held(order).then_some(Silence::Held))).collect();
+            sentences.extend(untold::advice(desk, &orders).await);
+        }
         Ok(Notice {
             refused: !failures.is_empty(),
-            text: sentences.into_iter().flatten().chain(failures).collect::<Vec<_>>().join(" "),
+            text: sentences.into_iter().chain(failures).collect::<Vec<_>>().join(" "),
         })
-    }
-
-    /// Whether no mail tells the customer of the change now.
-    fn needs_call(&self, order: &Order) -> bool {
-        let gets_mails = self.desk.settings().sender().is_some() && order.has_email_address();
-        match self.what {
-            Remedy::Date => !gets_mails || order_rules::delays::is_announcement_held(order, serve::clock::now_ms()),
-            Remedy::Unobtainable => !gets_mails,
-            Remedy::Supplier | Remedy::Cancel => false,
-        }
     }
 
     async fn render(&self, notice: Option<Notice>) -> PageResult {

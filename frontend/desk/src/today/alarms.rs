@@ -70,7 +70,7 @@ pub(super) async fn alarms(desk: &Desk, work: Option<&Work>, has_checklist: bool
     let is_on_checklist =
         has_checklist && settings.sender().is_none() && work.is_some_and(|work| !work.has_waiting_mails);
     if !is_on_checklist {
-        let mail_alarm = |text| Alarm::with_link(text, setting_href(Setting::Smtp), words.check_mail());
+        let mail_alarm = |text| Alarm::with_link(text, Setting::Smtp.href(), words.check_mail());
         alarms.extend(desk.shop.mailer.warnings(texts).into_iter().map(mail_alarm));
     }
     if work.is_some_and(|work| work.lacks_fonts) {
@@ -86,7 +86,7 @@ pub(super) async fn alarms(desk: &Desk, work: Option<&Work>, has_checklist: bool
         .into_iter()
         .filter(|warning| !is_asked_for(warning.setting))
     {
-        alarms.push(Alarm::with_link(warning.text, setting_href(warning.setting), words.check_setting()));
+        alarms.push(Alarm::with_link(warning.text, warning.setting.href(), words.check_setting()));
     }
     alarms.extend(order_payment_alarm(desk));
     alarms.extend(settings.suppliers().iter().filter_map(|supplier| list_alarm(desk, supplier)));
@@ -171,9 +171,5 @@ async fn distance_sales_alarm(desk: &Desk) -> Option<Alarm> {
     let (year, cents) = years.into_iter().find(|(_, cents)| *cents >= DISTANCE_WARNING_CENTS)?;
     let words = desk.texts.desk_reports();
     let text = format!("{} {}", words.distance_warning(desk.money(cents), year), words.distance_rule());
-    Some(Alarm::with_link(text, setting_href(Setting::Vat), desk.texts.desk_today().check_setting()))
-}
-
-fn setting_href(setting: Setting) -> String {
-    format!("/desk/settings#{}", setting.name())
+    Some(Alarm::with_link(text, Setting::Vat.href(), desk.texts.desk_today().check_setting()))
 }

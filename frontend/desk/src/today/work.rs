@@ -74,6 +74,8 @@ impl Work {
         };
         let lists = Lists { texts, counts: &counts, uneven: &uneven };
         let list = |tab| lists.describe(tab);
+        // Without a mail server, every order has a waiting mail, and an alarm says what to do.
+        let is_work = |to_do: &ToDo| *to_do != ToDo::WaitingMail || desk.settings().sender().is_some();
         let others = ToDo::ALL.into_iter().filter(|to_do| is_listed_apart(*to_do) && lists.size(Tab::ToDo(*to_do)) > 0);
         let rows = OrderRow::all(desk, &oldest.orders).await;
         let waiting = rows.into_iter().zip(&oldest.orders).map(|(row, listed)| {
@@ -84,12 +86,16 @@ impl Work {
         let queue =
             if has_waiting_orders { desk.shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
         let supply = supply_lists(desk, &queue).await;
+        // Waiting is nothing to do, so it has a line only if no other one says what to do for these orders.
+        let has_other_line =
+            !supply.is_empty() || [ToDo::PutAside, ToDo::LongWait, ToDo::Consent].into_iter().any(has_orders);
+        let waits = has_waiting_orders && !has_other_line;
         Ok(Self {
             tiles: TILES.map(list).into(),
-            others: Some(Tab::Waiting)
-                .filter(|tab| lists.size(*tab) > 0)
+            others: waits
+                .then_some(Tab::Waiting)
                 .into_iter()
-                .chain(others.map(Tab::ToDo))
+                .chain(others.filter(is_work).map(Tab::ToDo))
                 .map(list)
                 .chain(supply)
                 .collect(),

@@ -279,18 +279,17 @@ impl Writer<'_> {
     }
 
     fn link(self, fault: &Fault) -> Option<Link> {
-        let setting = |setting: Setting| format!("/desk/settings#{}", setting.name());
         match fault {
             Fault::Stranded { .. } => Some(Link::new("/desk/replicas", self.texts.alarms().show_stranded())),
-            Fault::Mail(_) => Some(Link::new(setting(Setting::Smtp), self.texts.desk_today().check_mail())),
+            Fault::Mail(_) => Some(Link::new(Setting::Smtp.href(), self.texts.desk_today().check_mail())),
             Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } | Fault::Offsite(_) => {
                 Some(Link::new(BACKUP_PAGE, self.texts.alarms().check_backups()))
             }
             Fault::Payment(PaymentFault::BadKey | PaymentFault::AccountRefuses) => {
-                Some(Link::new(setting(Setting::StripeKey), self.texts.desk_online().check_key()))
+                Some(Link::new(Setting::StripeKey.href(), self.texts.desk_online().check_key()))
             }
             Fault::UnpaidOrders { .. } => Some(Link::new(UNPAID_ORDERS_PAGE, self.texts.alarms().show_unpaid_orders())),
-            Fault::VisitorLimit => Some(Link::new(setting(Setting::UnpaidCopies), self.texts.alarms().change_limit())),
+            Fault::VisitorLimit => Some(Link::new(Setting::UnpaidCopies.href(), self.texts.alarms().change_limit())),
             Fault::Replica { .. }
             | Fault::SharedAddress(_)
             | Fault::Connections { .. }

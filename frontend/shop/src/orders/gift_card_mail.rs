@@ -1,6 +1,6 @@
 //! The mail with a gift card. This module does no I/O.
 
-use super::order_mail_text::{greeting, message_id};
+use super::order_mail_text::{attachments, greeting, message_id};
 use crate::gift_cards::CodeKeys;
 use crate::mails::Draft;
 use domain::balance::CardOrigin;
@@ -20,6 +20,7 @@ pub(super) fn gift_card_mail(
     customer: &Customer,
     card: OrderCard,
     keys: &CodeKeys,
+    without_file: &[usize],
 ) -> Letter {
     let texts = Texts::for_order(order);
     let words = texts.gift_cards();
@@ -29,7 +30,7 @@ pub(super) fn gift_card_mail(
         CardOrigin::Sold | CardOrigin::Replacement | CardOrigin::Imported => (words.mail_subject(), words.mail_text()),
     };
     let value = format!("{}\t{}", words.value(), texts.money(card.cents, currency));
-    let paragraphs = vec![
+    let mut paragraphs = vec![
         greeting(texts, customer.name.as_str()),
         text.into(),
         match &code {
@@ -37,7 +38,9 @@ pub(super) fn gift_card_mail(
             None => value,
         },
         if code.is_some() { words.how_to_use() } else { words.specimen() }.into(),
+        attachments(settings, texts, order, Mail::GiftCard(card.key), without_file),
     ];
+    paragraphs.retain(|paragraph| !paragraph.is_empty());
     let subject = texts.mails().subject_with_order(subject, order.number.short());
     let href = format!("/gift-cards/{}/{}/{}", order.number.0, card.key.0, keys.link_proof(order.id, card.key));
     let link = Link::new(href, words.open_card());

@@ -13,7 +13,7 @@ use domain::booking::Method;
 use domain::calendar::Zone;
 use domain::correction::RemovalReason;
 use domain::customer::Customer;
-use domain::event::Mail;
+use domain::event::{Disposal, EventKind, Mail};
 use domain::order::Order;
 use domain::sale::SoldLine;
 use domain::tracking::Tracking;
@@ -87,7 +87,12 @@ impl<'a> Opening<'a> {
                 Self { subject: texts.waiting().rest_subject(), text: texts.waiting().rest_text(), button }
             }
             Mail::Changed(_) | Mail::Cancelled if order.has_written_off_copies() => {
+                // The order is empty then, but the customer still gets the book.
+                let subject = if order.is_wholly_replaced() { texts.mails().changed_subject() } else { subject };
                 Self { subject, text: texts.waiting().written_off(), button }
+            }
+            Mail::Document(index @ 1..) if credits_a_return(order, index) => {
+                Self { subject: texts.mails().return_subject(), text: texts.mails().return_text(), button }
             }
             Mail::Postponed(_) if order_rules::delays::needs_consent(order) => {
                 let words = texts.waiting();
@@ -117,6 +122,10 @@ impl<'a> Opening<'a> {
             Mail::Received if order.buys_gift_card() => {
                 Self { subject, text: texts.gift_cards().received_text(), button }
             }
+            Mail::Received if order.is_paid_online() && order.payment_due_cents() == 0 && !order.is_waiting() => {
+                let text = settings.mails().get(name, texts.language).unwrap_or(texts.mails().received_and_paid_text());
+                Self { subject, text, button }
+            }
             Mail::Lapsed if order.buys_gift_card() => Self { subject, text: texts.gift_cards().lapsed_text(), button },
             Mail::Lapsed if is_unpaid && order.is_gift() => Self { subject, text: words.lapsed_gift_text(), button },
             Mail::Lapsed if is_unpaid => Self { subject, text: words.lapsed_text(), button: words.order_again() },
@@ -128,6 +137,18 @@ impl<'a> Opening<'a> {
             _ => Self { subject, text: settings.mails().get(name, texts.language).unwrap_or(default), button },
         }
     }
+}
+
+/// Whether the document at this position was issued because books came back.
+fn credits_a_return(order: &Order, index: usize) -> bool {
+    let is_issue = |kind: &&EventKind| matches!(kind, EventKind::Issued(document) if document.index == index);
+    let mut earlier = order.events.iter().map(|event| &event.kind).rev().skip_while(|kind| !is_issue(kind));
+    let cause = earlier.find_map(|kind| match kind {
+        EventKind::Returned(one) if one.is_credited => Some(one.disposal != Disposal::Kept),
+        EventKind::Credited(_) | EventKind::CreditUndone(_) | EventKind::Removed(..) => Some(false),
+        _ => None,
+    });
+    cause == Some(true)
 }
 
 /// Returns a mail about an order, without attachments. It links the documents at the positions `without_file`.
@@ -348,7 +369,13 @@ fn apologies(texts: Texts, order: &Order) -> String {
 }
 
 /// Returns a line for each document of a mail.
-fn attachments(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail, without_file: &[usize]) -> String {
+pub(super) fn attachments(
+    settings: &ShopSettings,
+    texts: Texts,
+    order: &Order,
+    mail: Mail,
+    without_file: &[usize],
+) -> String {
     let line = |document: &Document| {
         let title = document_text::title(texts, document);
         if without_file.contains(&document.index) {

@@ -102,7 +102,10 @@ impl OrderService {
             is_about_cancellation || matches!((mail, canceller), (Mail::Withdrawn(_), Canceller::Customer));
         let note = if ends_order { self.delivery_note(Texts::for_order(order), order, canceller).await? } else { None };
         let mut letter = match order.cards().into_iter().find(|card| Mail::GiftCard(card.key) == mail) {
-            Some(card) => gift_card_mail(&settings, &self.currency, order, &customer, card, &self.gift_cards.keys),
+            Some(card) => {
+                let (currency, keys) = (&self.currency, &self.gift_cards.keys);
+                Letter { pdfs, ..gift_card_mail(&settings, currency, order, &customer, card, keys, &without_file) }
+            }
             None => {
                 Letter { pdfs, ..order_mail(&settings, &self.currency, order, &customer, mail, &without_file, note) }
             }

@@ -55,8 +55,9 @@ pub fn milestones(texts: Texts, order: &Order) -> Vec<Milestone> {
     if state == Fulfilment::Cancelled || order.buys_gift_card() {
         return Vec::new();
     }
+    let returned = texts.return_state(order);
     let (packed, shipped) = if order.is_delivery() {
-        (texts.orders().packed(), texts.orders().shipped())
+        (texts.orders().packed(), if returned.is_some() { texts.orders().sent() } else { texts.orders().shipped() })
     } else {
         (texts.orders().ready(), texts.orders().collected())
     };
@@ -73,6 +74,7 @@ pub fn milestones(texts: Texts, order: &Order) -> Vec<Milestone> {
     }
     steps.extend(order.is_prepaid().then_some(books_here));
     steps.extend([(packed, state >= Fulfilment::Packed), (shipped, state == Fulfilment::Shipped)]);
+    steps.extend(returned.map(|name| (name, true)));
     let current = steps.iter().rposition(|(_, is_reached)| *is_reached);
     let milestone = |(nth, (name, is_reached))| Milestone { name, is_reached, is_current: Some(nth) == current };
     steps.into_iter().enumerate().map(milestone).collect()
@@ -86,6 +88,7 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
         Fulfilment::Cancelled if online_payment::has_lapsed(order) => texts.payments().lapsed().into(),
         Fulfilment::Cancelled if advance_payment::has_lapsed(order) => page.lapsed().into(),
         Fulfilment::Cancelled if uncollected::has_lapsed(order) => page.uncollected().into(),
+        Fulfilment::Cancelled if order.is_wholly_replaced() => page.replaced().into(),
         Fulfilment::Cancelled => page.cancelled().into(),
         _ if awaits_draws(order) => texts.gift_cards().check_is_delayed().into(),
         _ if order.buys_gift_card() && ToDo::Withdrawal.applies_to(order) => texts.returns().will_answer().into(),

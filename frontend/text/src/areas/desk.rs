@@ -61,5 +61,7 @@ texts! {
         not_saved:
             en "Nothing was saved. See below for details.",
             de "Es wurde nichts gespeichert. Bitte beachten Sie die Hinweise unten.";
+        phone_order: en "Phone order", de "Telefonbestellung";
+        till_import: en "Till import", de "Kassenimport";
     }
 }

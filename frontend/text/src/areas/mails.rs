@@ -88,5 +88,12 @@ texts! {
             de "Dieser Link ist eine Stunde gültig und kann nur einmal verwendet werden. Wenn Sie ihn nicht angefordert haben, können Sie diese E-Mail ignorieren. Ihr Passwort bleibt dann unverändert.";
 
         test_subject: en "Test email", de "Test-E-Mail";
+        return_subject: en "Return received", de "Rückgabe eingegangen";
+        return_text:
+            en "Thank you, we’ve received your return, and credited it as shown below.",
+            de "vielen Dank, Ihre Rückgabe ist bei uns eingegangen. Wir haben Ihnen Folgendes gutgeschrieben.";
+        received_and_paid_text:
+            en "Thank you, we’ve received your payment and your order. We’ll email you again when it’s ready.",
+            de "vielen Dank, Ihre Bestellung und Ihre Zahlung sind bei uns eingegangen. Wir melden uns wieder, sobald die Bücher bereit sind.";
     }
 }

@@ -80,5 +80,8 @@ texts! {
         paid_back:
             en "Your payment has been returned to you, so this order is on hold. Please get in touch if you still want the books.",
             de "Ihre Zahlung ist an Sie zurückgegangen, daher ruht diese Bestellung. Bitte melden Sie sich, wenn Sie die Bücher noch möchten.";
+        replaced:
+            en "Your book was damaged or missing, so we’ve moved it to a new order and are getting you another copy.",
+            de "Ihr Buch war beschädigt oder fehlte. Wir haben es in eine neue Bestellung übernommen und besorgen Ihnen ein anderes Exemplar.";
     }
 }

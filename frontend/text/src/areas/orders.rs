@@ -86,5 +86,9 @@ texts! {
         lookup_link_sent:
             en "If the number and email address match an order, we’ll email you a link to it. If it doesn’t arrive within a few minutes, please check both and try again.",
             de "Wenn Nummer und E-Mail-Adresse zu einer Bestellung passen, senden wir Ihnen den Link per E-Mail. Sollte in den nächsten Minuten nichts ankommen, prüfen Sie bitte beide Angaben und versuchen Sie es erneut.";
+        sent: en "Sent", de "Versandt";
+        all_returned: en "Returned", de "Zurückgegeben";
+        partly_returned: en "Partly returned", de "Teilweise zurückgegeben";
+        replaced: en "Replaced by a new order", de "Durch eine neue Bestellung ersetzt";
     }
 }

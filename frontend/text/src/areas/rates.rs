@@ -67,5 +67,19 @@ texts! {
         class_without_rate(class):
             en "The tax class “{class}” has no rate where your shop is, so its items are taxed at the rate of another class. Add a rate for it under Settings › Tax.",
             de "Die Steuerklasse „{class}“ hat am Ort Ihres Ladens keinen Satz, deshalb gilt für ihre Artikel der Satz einer anderen Klasse. Tragen Sie unter Einstellungen › Steuer einen Satz ein.";
+
+        standard: en "Standard", de "Standard";
+        free: en "Free", de "Kostenlos";
+        price_from(price, total): en "{price} from {total}", de "{price} ab {total}";
+        edit: en "Edit a rate", de "Versandart bearbeiten";
+        larger_orders: en "Another price for larger orders", de "Anderer Preis für größere Bestellungen";
+        correct_fields: en "Correct the marked fields, then save again.", de "Korrigieren Sie die markierten Felder und speichern Sie erneut.";
+        name_is_taken: en "This country already has a rate with this name.", de "Für dieses Land gibt es schon eine Versandart mit diesem Namen.";
+        move_up(name): en "Move up: {name}", de "Nach oben: {name}";
+        move_down(name): en "Move down: {name}", de "Nach unten: {name}";
+        remove: en "Remove this rate", de "Versandart entfernen";
+        removed(name): en "“{name}” has been removed.", de "„{name}“ wurde entfernt.";
+        undo: en "Undo", de "Rückgängig";
+        is_gone: en "This rate no longer exists. Open the list of rates again.", de "Diese Versandart gibt es nicht mehr. Öffnen Sie die Liste erneut.";
     }
 }

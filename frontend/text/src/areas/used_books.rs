@@ -97,8 +97,8 @@ texts! {
             en "Sends unknown ISBNs and the shop’s email address to the German National Library and to Open Library.",
             de "Sendet unbekannte ISBNs und die E-Mail-Adresse des Shops an die Deutsche Nationalbibliothek und an Open Library.";
         lookup_off:
-            en "This form can be filled in automatically from library catalogues. Turn this on under Settings › Shop.",
-            de "Dieses Formular lässt sich automatisch aus Bibliothekskatalogen ausfüllen. Schalten Sie das unter Einstellungen › Shop ein.";
+            en "This form can be filled in automatically from library catalogues. Turn this on under Settings › Books.",
+            de "Dieses Formular lässt sich automatisch aus Bibliothekskatalogen ausfüllen. Schalten Sie das unter Einstellungen › Bücher ein.";
         filled_from(library):
             en "Filled in from {library}. Check the details against the book and add the price.",
             de "Angaben übernommen (Quelle: {library}). Gleichen Sie sie mit dem Buch ab und ergänzen Sie den Preis.";

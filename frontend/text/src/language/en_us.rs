@@ -111,6 +111,9 @@ translation! {
         no_vat_number: "Enter the customer’s tax exemption number (up to 20 characters).";
         short_vat_number: "Check the tax exemption number: it is unusually short.";
     }
+    desk {
+        till_import: "Register import";
+    }
     desk_access {
         no_password: "No password, or forgot it?";
         staff_hint:
@@ -404,14 +407,22 @@ translation! {
         afterwards: "Afterward";
     }
     desk_reports {
-        takings: "Net receipts";
-        takings_hint:
-            "Payments minus refunds, by the date they were recorded. Counter sales go through your register and aren’t included.";
-        takings_by_day: "Net receipts by day";
         documents: "Invoices and credit memos";
-        month_hint:
-            "A zip file with every invoice and credit memo as a PDF, plus spreadsheets of invoices, payments and net receipts. For counter sales, see your register records.";
         stock: "Inventory valuation";
+        counter: "Store";
+        to_money_hint: "before fees; your register took the store’s sales";
+        way_to_money: [
+            "Not paid by the end of the period",
+            "Orders without a customer, paid at your register",
+            "Paid before the period",
+            "Paid, but since canceled, returned or to be refunded",
+            "Paid for earlier orders",
+            "Refunded for earlier orders",
+            "Paid ahead for books that hadn’t come yet",
+        ];
+        of_which_tax: "Of which sales tax";
+        zip_contents: "One zip file with all invoices and credit memos, payments and refunds, sales tax and gift cards.";
+        send_till_report: "Store sales aren’t in it, so send your register’s report too.";
     }
     desk_scan {
         scan_unknown: "Not in the catalog:";
@@ -454,9 +465,6 @@ translation! {
         delivery_title: "Shipping";
         shop_intro:
             "These details appear on the shop’s pages, in emails and on invoices. Customers pick up their books at this address.";
-        delivery_intro:
-            "Add a row for each rate. A country can have several, such as standard and express; the first one is preselected. For another price on larger orders, add a row with the same name. Store pickup is always free.";
-        save_delivery: "Save shipping settings";
         tax_intro:
             "Add a row for each state in which you collect sales tax. Orders shipped to a state without a row aren’t taxed. Shipping is taxed in proportion to the goods. When a rate changes, add a row with its start date.";
         legal_intro: "Each text gets its own page and a link in the footer. Ask your legal advisor to check them.";
@@ -479,7 +487,16 @@ translation! {
         tax_added: "Sales tax is added at checkout";
         delivery: "Shipping rates";
         tax_number: "Tax ID (EIN)";
-        bank_hint: "Account holder, bank, routing number and account number.";
+        delivery_intro: "The checkout preselects the first rate that fits, so put local delivery at the top. Store pickup is always free.";
+        orders_title: "Pickup and returns";
+        orders_intro:
+            "How long you hold packed orders, and how long customers can return books. Reminders, cancellations and the return period apply to new orders.";
+        bank: "Payment details";
+        bank_hint: "Invoices show this text. Enter your account, or any other instruction, such as “Make checks payable to…”.";
+        has_logo: "Your logo, color and home page";
+        no_logo: "No logo yet · color and home page";
+        only_collection: "No rates yet, so customers pick up";
+        held_and_returned(held, returned): "Days to pick up: {held} · days to return: {returned}";
     }
     desk_stripe {
         online: (
@@ -745,6 +762,7 @@ translation! {
         ready: "Ready for pickup";
         collected: "Picked up";
         line_cancelled: "canceled";
+        sent: "Shipped";
     }
     parcels {
         download_hint:
@@ -876,7 +894,7 @@ translation! {
             "They also set the price of each copy. Only administrators can add new books or edit a book afterward.";
         lookup: "Fill in details of new books from library catalogs";
         lookup_off:
-            "This form can be filled in automatically from library catalogs. Turn this on under Settings › Shop.";
+            "This form can be filled in automatically from library catalogs. Turn this on under Settings › Books.";
         not_in_libraries: "This ISBN wasn’t found in the library catalogs. Enter the details yourself.";
         libraries_unavailable:
             "A library catalog didn’t respond. Enter the details yourself, or reload this page later.";

@@ -175,8 +175,8 @@ wording! {
             en "“{title}” is only a group of products from other rows",
             de "„{title}“ fasst nur die Produkte anderer Zeilen zusammen";
         NoGoods(title):
-            en "“{title}” is a gift card or a subscription, which this shop doesn’t sell",
-            de "„{title}“ ist ein Gutschein oder ein Abonnement. Beides verkauft dieser Shop nicht";
+            en "“{title}” is a gift card or a subscription, not a book. You can set up gift cards under Gift cards",
+            de "„{title}“ ist ein Gutschein oder ein Abonnement und kein Buch. Gutscheine richten Sie unter „Gutscheine“ ein";
         SharedStock:
             de "Die Varianten dieses Produkts teilen sich einen Bestand. Diese hat deshalb keine eigene Stückzahl";
         SalePrice(price):

@@ -142,7 +142,7 @@ async fn lists_counts_and_sums_follow_the_orders(engine: Engine) {
     assert_eq!(tier.listed(all, Page { after, ..Page::first(1) }).await, (vec![4], 3, 7));
 
     let counts = tier.store.counts().await.expect("read");
-    assert_eq!(counts["to-pack"], Count { orders: 3, oldest_ms: Some(order(5).sale.at_ms) });
+    assert_eq!(counts["to-pack"], Count { orders: 3, at_counter: 0, oldest_ms: Some(order(5).sale.at_ms) });
     assert_eq!((counts["all"].orders, counts.get("on-hold")), (7, None));
 
     for (zone, days) in [("UTC", [3, 5]), ("Asia/Kathmandu", [3, 4])] {

@@ -8,8 +8,8 @@ use tests::{Browser, Cluster, Driver, Engine};
 /// The Enter key, as the driver types it.
 const ENTER: &str = "\u{e007}";
 /// The notice after the shop has filled in what a script would have shown.
-const PROPOSED: &str = "Saved. The usual settings for your country have been filled in. Please check the time zone, \
-    the currency and the Tax section.";
+const PROPOSED: &str = "Saved. The usual settings for your country have been filled in. Please check the time zone \
+    and the currency.";
 
 async fn value_of(browser: &Browser<'_>, selector: &str) -> Value {
     browser.runs_sync("return document.querySelector(arguments[0]).value", &[json!(selector)]).await
@@ -30,54 +30,51 @@ async fn owner_fills_in_rows(way: Way) {
     };
     goes_to_the_desk(&browser, &shop).await;
     browser.resize(390, 800).await;
-    browser.opens(&format!("{}/desk/settings", shop.url("frontend"))).await;
-    wait_for_script().await;
+    let opens = async |section: &str| {
+        browser.clicks(".side a[href='/desk/settings']").await;
+        browser.clicks(&format!(".settings-index #{section} a")).await;
+        wait_for_script().await;
+    };
+    opens("shop").await;
     browser.clicks("#country [value=CH]").await;
     browser.types("#name", &format!("Seeblick{ENTER}")).await;
-    browser.says("#shop .notice", if way == Way::WithScript { "Saved." } else { PROPOSED }).await;
+    browser.says("#why", if way == Way::WithScript { "Saved." } else { PROPOSED }).await;
     assert_eq!(
         [value_of(&browser, "#currency").await, value_of(&browser, "#time_zone").await],
         ["CHF", "Europe/Zurich"]
     );
 
-    wait_for_script().await;
-    for (row, country, price) in [(0, "AT", "9"), (1, "CH", "twelve")] {
-        adds_row(&browser, "delivery", &format!("#delivery-{row}-country"), country).await;
-        browser.types(&format!("#delivery-{row}-price"), price).await;
-    }
-    browser.clicks("[name=remove][value='delivery.0']").await;
-    browser.shows("#delivery [name=remove]", &["Remove: Switzerland"]).await;
-    browser.types("#delivery [name$=free_from]", &format!("75{ENTER}")).await;
-    browser.says("#delivery .error", "Enter the amount in figures, such as 12.00.").await;
+    opens("delivery").await;
+    browser.clicks(".rates footer a").await;
+    browser.types("#delivery-0-price", "twelve").await;
+    browser.types("#delivery-0-free_from", &format!("75{ENTER}")).await;
+    browser.says(".setting .error", "Enter the amount in figures, such as 12.00.").await;
     if way == Way::WithScript {
         browser.assert_accessible("settings-refused").await;
     }
     browser.clicks("#delivery-invoice_for [value=everyone]").await;
     browser.types("#delivery-0-price", &format!("12{ENTER}")).await;
-    browser.says("#delivery .notice", "Saved.").await;
+    browser.says("#why", "Saved.").await;
+    assert_eq!(value_of(&browser, "[name='delivery.shown']").await, "CH 12.00; 0.00 from 75.00");
 
-    wait_for_script().await;
-
+    opens("vat").await;
     browser.clicks("#vat-1-class [value='+']").await;
     browser.types("#vat-1-new_class", "Maps").await;
     browser.types("#vat-1-rate", &format!("8,1{ENTER}")).await;
-    browser.says("#vat .notice", "Saved.").await;
+    browser.says("#why", "Saved.").await;
+    assert_eq!(value_of(&browser, "[name='vat.shown']").await, "CH 2.6\nCH maps 8.1");
 
-    wait_for_script().await;
-    adds_row(&browser, "mails", "#mails-0-mail", "ready").await;
-    browser.types("#mails-0-text", "Come by.").await;
-    if way == Way::WithScript {
-        browser.types("#hours", "9 to 6").await;
+    opens("mail").await;
+    for (row, mail) in [(0, "sent"), (1, "ready")] {
+        adds_row(&browser, "mails", &format!("#mails-{row}-mail"), mail).await;
+        browser.types(&format!("#mails-{row}-text"), "Come by.").await;
     }
+    browser.clicks("[name=remove][value='mails.0']").await;
+    browser.shows("#mail [name=remove]", &["Remove: Ready to collect"]).await;
     browser.clicks("#mail [data-save]").await;
-    browser.says("#mail .notice", "Saved.").await;
-    for (name, text) in
-        [("delivery", "CH 12.00; 0.00 from 75.00"), ("vat", "CH 2.6\nCH maps 8.1"), ("mails", "# ready en\nCome by.")]
-    {
-        assert_eq!(value_of(&browser, &format!("[name='{name}.shown']")).await, text);
-    }
+    browser.says("#why", "Saved.").await;
+    assert_eq!(value_of(&browser, "[name='mails.shown']").await, "# ready en\nCome by.");
     if way == Way::WithScript {
-        assert_eq!(value_of(&browser, "#hours").await, "9 to 6");
         browser.assert_accessible("settings").await;
     }
 }
@@ -98,13 +95,11 @@ async fn the_owner_tests_and_saves_a_key_with_chromium() {
     let driver = Driver::new(Engine::Chromium);
     let browser = Way::WithScript.browser(&driver).await;
     goes_to_the_desk(&browser, &shop.service.shop).await;
-    browser.opens(&format!("{}/desk/settings", shop.service.shop.url("frontend"))).await;
+    browser.opens(&format!("{}/desk/settings/payment", shop.service.shop.url("frontend"))).await;
     browser.wait_for_script().await;
     browser.types("#stripe_key", stripe_double::KEY).await;
     browser.clicks("#stripe [name=test]").await;
-    browser
-        .says("#payment .notice", "The test key ending in nKey works. This was only a test, so nothing was saved.")
-        .await;
+    browser.says("#why", "The test key ending in nKey works. This was only a test, so nothing was saved.").await;
 
     shop.stripe.revoke_key(stripe_double::KEY);
     browser.wait_for_script().await;

@@ -117,7 +117,10 @@ async fn an_american_shop_has_no_british_words() {
     }
     let of_order = ["", "/customer", "/cancel"].map(|path| format!("{}{path}", order.desk));
     let others = ["/desk/today", "/desk/orders", "/desk/settings", "/desk/reports", "/desk/books/1", "/desk/scan"];
-    for path in of_order.iter().map(String::as_str).chain(others) {
+    let settings =
+        ["shop", "delivery", "delivery/rate", "tax", "payment", "orders", "suppliers", "books", "mail", "strangers"];
+    let settings = settings.map(|page| format!("/desk/settings/{page}"));
+    for path in of_order.iter().chain(&settings).map(String::as_str).chain(others) {
         text += &plain_text(&service.desk.opens(path).await.has_status(200).text);
     }
     let british =

@@ -40,7 +40,7 @@ async fn without_a_law_staff_decide_and_may_keep_the_postage() {
     assert_has(&page, &["Refund due: $21.00", "Shipping (Priority)"]);
     order.document(&service, 1).await.has_text(&["Total -$21.00"]);
     assert_eq!(reload(&service, &order).await["delivery_rate"], "Priority");
-    service.desk.wait_for_text("/desk/reports", &["Sales $10.50"]).await;
+    service.desk.wait_for_text("/desk/reports", &["All sales $10.50"]).await;
     // A slip is put right with a credit.
     let credit = [("part", "delivery"), ("amount", "10"), ("reason", "goodwill")];
     confirms(&service, &order, "credit", &credit).await;

@@ -15,7 +15,7 @@ async fn start_without(name: &str) -> Service {
 async fn the_first_delivery_rate_keeps_invoices_for_staff() {
     let service = start_without("delivery").await;
     service.submits("/desk/settings", &[("delivery_payments", "invoice in-advance")]).await;
-    let page = service.desk.opens("/desk/settings").await;
+    let page = service.desk.opens("/desk/settings/delivery/rate").await;
     assert_has(between(&page.text, "name=\"delivery.invoice_for\"", "</select>"), &["value=\"staff\" selected"]);
     let rows = |second_name| {
         let first = [("delivery.0.country", "US"), ("delivery.0.price", "4"), ("delivery.0.name", "Media Mail")];
@@ -27,19 +27,19 @@ async fn the_first_delivery_rate_keeps_invoices_for_staff() {
     send_section(&service, &page, &["delivery.shown"], &rows("Priority")).await.has_status(303);
     let shop = service.shop.customer().get("/api/v1/shop").await.json();
     assert_eq!(shop["payments"]["delivery"], serde_json::json!(["in-advance"]));
-    assert_lacks(&service.desk.opens("/desk/settings").await.text, &["delivery.invoice_for"]);
+    assert_lacks(&service.desk.opens("/desk/settings/delivery/rate").await.text, &["delivery.invoice_for"]);
 }
 
 #[tokio::test]
 async fn a_rate_for_the_whole_country_is_questioned() {
     let service = start_without("vat").await;
-    let page = service.desk.opens("/desk/settings").await;
+    let page = service.desk.opens("/desk/settings/tax").await;
     assert_has(between(&page.text, "name=\"vat.ROW.place\"", "</select>"), &["value=\"US-WI\" selected"]);
     let row = [("section", "vat"), ("vat.0.place", "US"), ("vat.0.rate", "5.5")];
     let question = send_section(&service, &page, &["vat.shown"], &row).await;
     question.has_status(422).has_text(&["This would tax customers in every state"]);
     send_section(&service, &question, &["vat.shown", "vat.questioned"], &row).await.has_status(303);
-    for path in ["/desk/settings", "/desk/books/2"] {
+    for path in ["/desk/settings/tax", "/desk/books/2"] {
         service.desk.opens(path).await.has_text(&["The tax class “Other goods” has no rate"]);
     }
 }

@@ -53,7 +53,7 @@ async fn each_customer_pays_the_rate_of_their_zip_code() {
     assert_lacks(&page.text, &["another state"]);
     let page = submit(&buyer, &page, &[&TO_PORTLAND[..7], &[("postal_code", "53202"), ("update", "1")]]).await;
     page.has_text(&["This ZIP code seems to be in another state"]);
-    service.desk.opens("/desk/settings").await.has_text(&["ZIP code (4 in use)"]);
+    service.desk.opens("/desk/settings/tax").await.has_text(&["ZIP code (4 in use)"]);
     upload(&service, PAGE, "State,ZIP,Rate\nWI,53703,5.5").await.has_text(&["go back to their state’s rate 1"]);
     upload(&service, PAGE, "").await.has_status(422).has_text(&["The file is empty"]);
     earlier.pack_and_read_invoice(&service).await;

@@ -48,7 +48,7 @@ async fn a_newsletters_link_carries_its_code_to_the_order() {
     assert_eq!(due_after_cancelling(&service, &order, "5:2").await, 2 * 169 + 894);
     assert_has(&order.pack_and_read_invoice(&service).await, &["a discount of €0.60 (code SPRING-15)", "€12.32"]);
     let report = service.desk.opens("/desk/reports").await;
-    report.has_text(&["SPRING-15 1 €12.32 €0.60", "Sale reductions: €5.96"]);
+    report.has_text(&["SPRING-15 €0.60 off 1 order, with sales of €12.32", "Sale reductions: €5.96"]);
 }
 
 #[tokio::test]
@@ -177,7 +177,7 @@ async fn staff_give_a_discount_with_its_reason() {
     }
     let order = orders_for(&service, "ann", &[LEDGER], &[("discount", "10 %"), ("discount_reason", "library")]).await;
     assert_has(&plain_text(&service.desk.opens(&order).await.text), &["€21.60", "Saved with discount (Library) €2.40"]);
-    service.desk.wait_for_text("/desk/reports", &["By staff: Library 1 €21.60 €2.40"]).await;
+    service.desk.wait_for_text("/desk/reports", &["By staff: Library €2.40 off 1 order, with sales of €21.60"]).await;
     service.desk.wait_for_text("/desk/changes", &["Gave a discount on order"]).await;
 
     let (seller, password) = (service.shop.customer(), "correct horse battery");

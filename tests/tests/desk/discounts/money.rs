@@ -372,10 +372,6 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64, purchases: u32) {
         total(service, "gift-cards.csv", "written_off").await,
         3000 * i64::try_from(lost_disputes).expect("few")
     );
-    let euros = |cents: i64| match cents / 100_000 {
-        0 => format!("€{}.{:02}", cents / 100, cents % 100),
-        thousands => format!("€{thousands},{:03}.{:02}", cents / 100 % 1000, cents % 100),
-    };
     let sum = format!("Outstanding at the end {}", euros(on_cards));
     service.desk.opens("/desk/reports").await.has_text(&[&sum]);
     assert_eq!(total(service, "takings.csv", "gross").await, received);
@@ -389,6 +385,44 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64, purchases: u32) {
         of_goods.map(|cell| cell.replace('.', "").parse::<u64>().expect("an amount")).sum::<u64>(),
         discount_cents
     );
+    assert_rows_of_reports(service, received, copies).await;
+}
+
+/// Adds an unpaid order, an anonymous one and a sale at the till to the settled orders, and reads the rows of the page.
+async fn assert_rows_of_reports(service: &Service, received: i64, copies: i64) {
+    let tax = total(service, "invoices.csv", "vat").await;
+    let customer = json!({"name": "Bo", "email": "bo@example.org", "payment": "online"});
+    PlacedOrder::place_for(service, &[(3, 1)], Some(customer)).await;
+    service.submits("/desk/settings", &[("collection_payments", "on-receipt")]).await;
+    let total_of = |order: PlacedOrder| cents(&order.json, "total_cents").cast_signed();
+    let unpaid = total_of(PlacedOrder::place(service, &[(3, 2)], None).await);
+    let anonymous = total_of(PlacedOrder::place_for(service, &[(5, 1)], None).await);
+    let before = total(service, "titles.csv", "gross").await;
+    till::import(&service.desk, &till::sale_just_now("R2", "A8")).await;
+    let counter = total(service, "titles.csv", "gross").await - before;
+
+    let web = received + unpaid + anonymous;
+    let [web, all, counter, unpaid, anonymous, received, tax] =
+        [web, web + counter, counter, unpaid, anonymous, received, tax].map(euros);
+    service.desk.opens("/desk/reports").await.has_text(&[
+        &format!("Website {web} {} copies in", copies + 3),
+        &format!("In the shop {counter} 1 copy All sales {all} {} copies", copies + 4),
+        &format!(
+            "Website sales {web} Not paid by the end of the period (1 order) −{unpaid} \
+             Orders without a customer, paid at your till −{anonymous} Money received {received}"
+        ),
+        &format!(
+            "Website sales {web} Not invoiced by the end of the period (1 order) −{unpaid} \
+             Orders without a customer −{anonymous} Invoiced {received} Of which tax {tax}"
+        ),
+    ]);
+}
+
+fn euros(cents: i64) -> String {
+    match cents / 100_000 {
+        0 => format!("€{}.{:02}", cents / 100, cents % 100),
+        thousands => format!("€{thousands},{:03}.{:02}", cents / 100 % 1000, cents % 100),
+    }
 }
 
 #[tokio::test]

@@ -149,6 +149,8 @@ async fn a_return_becomes_store_credit_once() {
     }
     let card = GiftCard::from_code(shop, &code_in(&service.mail(EMAIL, "as store credit").await.text)).await;
     card.wait_for_balance(shop, 1999).await;
+    // Its mail brings the credit note, which needs none of its own.
+    tests::assert_has(&service.mail(EMAIL, "as store credit").await.text, &["Attached: Credit note"]);
     assert_eq!(reported_amounts(service).await, ["0.00 19.99 0.00 0.00 0.00 0.00 19.99"]);
 
     // A mistake can be undone only while nothing is spent.

@@ -9,7 +9,7 @@ use tests::service::{STOCK, Service, TASK_TIMEOUT};
 use tests::trade::PlacedOrder;
 use tests::{Answer, assert_has, assert_lacks, hidden};
 
-const SETTINGS: &str = "/desk/settings";
+const SETTINGS: &str = "/desk/settings/payment";
 /// The button that tests the key.
 const TEST: (&str, &str) = ("test", "stripe_key");
 /// No account has it, and a shop with the double sends it nowhere.
@@ -173,7 +173,7 @@ async fn a_shop_that_has_sold_in_a_sign_names_its_currency() {
     let shop = PayingShop::start_with_settings(builder, STOCK, &[]).await;
     let service = &shop.service;
     PlacedOrder::place(service, &[(1, 1)], None).await.advance(service, "packed").await;
-    service.shows(SETTINGS, "has already issued an invoice").await;
+    service.shows("/desk/settings/shop", "has already issued an invoice").await;
     let refused = service.posts(SETTINGS, &[("stripe_key", SPARE_KEY)]).await;
     assert_text_without_key(
         refused.has_status(422),

@@ -261,7 +261,7 @@ async fn an_invoice_waits_for_the_shops_details_and_is_mailed_afterwards() {
     let reasons = [
         "until the shop’s address is entered",
         "until the shop’s VAT or tax number is entered",
-        "/desk/settings#tax_number",
+        "/desk/settings/tax#tax_number",
     ];
     assert_has(&service.shows(&order.desk, reasons[0]).await.text, &reasons);
     let list = "Invoices waiting for the shop’s address or tax number (1)";

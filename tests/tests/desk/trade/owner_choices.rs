@@ -46,7 +46,7 @@ async fn payment_by_invoice_can_be_kept_for_staff() {
 #[tokio::test]
 async fn a_country_proposes_its_tax_rates_without_saving_them() {
     let service = Service::start_with_settings(small_shop(), STOCK, &[("vat", "")]).await;
-    let page = service.desk.opens("/desk/settings").await;
+    let page = service.desk.opens("/desk/settings/tax").await;
     page.has_text(&["These are the usual rates in your country. They haven’t been saved yet"]);
     let value =
         |name: &str| tests::between(tests::between(&page.text, &format!("name=\"{name}\""), ">"), "value=\"", "\"");

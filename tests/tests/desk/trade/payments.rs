@@ -66,7 +66,7 @@ async fn the_owner_chooses_the_ways_to_pay() {
         assert_has(&service.posts("/desk/settings", fields).await.has_status(422).text, &[cause]);
     }
     service.submits("/desk/settings", &[&in_advance[..], &[("bank", "IBAN 1"), ("advance_days", "3")]].concat()).await;
-    service.shows("/desk/settings", "name=\"delivery_payments.in-advance\" value=\"yes\" checked").await;
+    service.shows("/desk/settings/payment", "name=\"delivery_payments.in-advance\" value=\"yes\" checked").await;
     let listed = json!({"collection": ["on-receipt", "invoice"], "delivery": ["in-advance"], "advance_days": 3});
     assert_eq!(service.shop.customer().get("/api/v1/shop").await.json()["payments"], listed);
     assert_eq!(place(&service, EMAIL, None).await.json["customer"]["payment"], "in-advance");
@@ -225,11 +225,12 @@ async fn the_customer_of_an_unpaid_order_gets_its_credit_note_and_the_reduced_am
     assert_eq!(attachments, 1);
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
     service.submits(&format!("{}/record", order.desk), &returned).await;
-    let (text, attachments) = mail(&service, EMAIL, "Your credit note").await;
+    let (text, attachments) = mail(&service, EMAIL, "Return received").await;
     assert_has(&text, &["Attached: Credit note ", "Credited: €10.70", "Amount due: €14.60"]);
     assert_eq!(attachments, 1);
     let page = plain_text(&service.shows(&order.link, "Credited").await.text);
-    assert_has(&page, &["You’re paying by invoice. Amount due €14.60", "Total €25.30"]);
+    assert_has(&page, &["You’re paying by invoice. Amount due €14.60", "Total €25.30", "Partly returned"]);
+    assert!(!page.contains("On its way"), "{page}");
     wait_for_balance(&service, &order, 0, 1460).await;
 
     // The mail server refuses a customer's address.

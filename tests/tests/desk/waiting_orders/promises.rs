@@ -148,6 +148,20 @@ async fn a_replacement_keeps_the_delivery_that_was_no_longer_free() {
     service.submits(&format!("{order}/replace"), &[("4", "1")]).await;
     assert_eq!(read(&ApiClient::new(&service, "Till", "seller").await, "A2").await["total_cents"], 1790);
     assert_eq!(service.report("reorder.csv", 5).await, ["0,0,1"]);
+
+    // The customer still gets the book, so nothing says that the order is cancelled.
+    service.mail("elif@example.org", "reordering a book for you").await;
+    service.shows(&link, "Replaced by a new order").await;
+    assert_lacks_wording(&service.subjects("elif@example.org").join(" "), &["Order cancelled"]);
+}
+
+#[tokio::test]
+async fn a_preorder_is_one_thing_to_do_on_today() {
+    let service = start().await;
+    orders_for(&service, "elif", &[BADGER], &[]).await;
+    service.mail("elif@example.org", "Order received").await;
+    let today = service.desk.wait_for_text("/desk/today", &["Books to buy (1 title)"]).await;
+    assert_lacks_wording(&plain_text(&today.text), &["Awaiting stock"]);
 }
 
 #[tokio::test]

@@ -204,7 +204,7 @@ async fn an_order_whose_copy_goes_missing_after_the_request_to_pay_does_not_laps
     shop.stripe.advance_clock(std::time::Duration::from_hours(50));
     receives(service, &[BADGER])
         .await
-        .has_text(&["Put aside for A1.", "for A1, but no email will be sent, so please call instead"]);
+        .has_text(&["Put aside for A1.", "No email will be sent for A1, and there’s no phone number, so please write"]);
     assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["Being paid online"]);
     service.shop.customer().wait_for_text(&order.link, &["Please contact us to arrange payment."]).await;
     service

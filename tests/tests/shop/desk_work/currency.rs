@@ -7,6 +7,8 @@ use tests::settings::{SETTINGS, send_section, wait_for_currency};
 use tests::trade::PlacedOrder;
 use tests::{Cluster, assert_has};
 
+const SHOP: &str = "/desk/settings/shop";
+
 #[tokio::test]
 async fn the_currency_of_the_desk_survives_a_restart_and_is_fixed_by_an_invoice() {
     let builder = Cluster::builder().catalogs(2).variable("SHOP_CURRENCY", "GBP");
@@ -22,11 +24,12 @@ async fn the_currency_of_the_desk_survives_a_restart_and_is_fixed_by_an_invoice(
         ("address.postal_code", "62701"),
         ("address.city", "Springfield"),
     ];
-    let page = service.desk.opens(SETTINGS).await;
+    let page = service.desk.opens(SHOP).await;
     let saved = send_section(&service, &page, &["country.shown", "currency.shown"], &fields).await;
-    assert_eq!(saved.has_status(303).header("location"), "/desk/settings?saved=shop&with-proposals#shop");
+    assert_eq!(saved.has_status(303).header("location"), "/desk/settings/shop?saved&with-proposals");
     let proposals = ["value=\"USD\" selected", "value=\"America/New_York\" selected", "value=\"added\" selected"];
-    assert_has(&service.desk.opens(SETTINGS).await.text, &proposals);
+    let pages = service.desk.opens(SHOP).await.text + &service.desk.opens("/desk/settings/tax").await.text;
+    assert_has(&pages, &proposals);
     assert_has(&service.shop.customer().opens("/").await.text, &["Springfield IL 62701"]);
 
     // The page that was opened before still shows pounds, and changes nothing.
@@ -40,9 +43,9 @@ async fn the_currency_of_the_desk_survives_a_restart_and_is_fixed_by_an_invoice(
     wait_for_currency(&service.shop, "USD").await;
 
     let service = Service { desk: at_desk(&service.shop, "Ann").await, ..service };
-    service.shows(SETTINGS, "doesn’t convert anything").await;
+    service.shows(SHOP, "doesn’t convert anything").await;
     trial.advance(&service, "packed").await;
-    service.shows(SETTINGS, "has already issued an invoice").await;
+    service.shows(SHOP, "has already issued an invoice").await;
     service.posts(SETTINGS, &[("currency", "CAD"), ("name", "Other")]).await.has_status(422);
-    assert_has(&service.desk.opens(SETTINGS).await.text, &["value=\"USD\" selected", "value=\"Corner Books\""]);
+    assert_has(&service.desk.opens(SHOP).await.text, &["value=\"USD\" selected", "value=\"Corner Books\""]);
 }

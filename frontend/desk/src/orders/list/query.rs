@@ -34,6 +34,8 @@ pub(crate) struct ListQuery {
     pub(crate) handover: Option<HandoverFilter>,
     pub(crate) payment: Option<PaymentFilter>,
     pub(crate) book: Option<ItemId>,
+    /// Whether `counter=no` asks a file to leave sales at the counter out, as its page does.
+    pub(crate) is_without_counter: bool,
     /// The text in the search box. A search ignores the tab and the filters.
     pub(crate) search: String,
     /// The number of the page, unless it is the first.
@@ -55,6 +57,7 @@ struct Parameters {
     handover: String,
     payment: String,
     book: String,
+    counter: String,
     q: String,
     page: String,
     after: String,
@@ -81,6 +84,8 @@ impl ListQuery {
                 PAYMENTS.into_iter().find(|payment| payment_value(*payment) == text)
             })?,
             book: optional(texts, "book", &sent.book, |text| text.parse().ok())?,
+            is_without_counter: optional(texts, "counter", &sent.counter, |text| (text == "no").then_some(()))?
+                .is_some(),
             search: sent.q.trim().to_owned(),
             page: optional(texts, "page", &sent.page, |text| text.parse::<u32>().ok())?.filter(|page| *page > 1),
             after: optional(texts, "after", &sent.after, parse_position)?,
@@ -103,7 +108,16 @@ impl ListQuery {
             handover: self.handover,
             payment: self.payment,
             book: self.book,
+            is_without_counter: self.is_without_counter,
         }
+    }
+
+    /// Whether the page leaves sales at the counter out. A day at the till would bury the orders.
+    pub(super) const fn hides_counter_sales(&self) -> bool {
+        matches!(self.tab, Tab::All | Tab::Closed)
+            && self.handover.is_none()
+            && self.book.is_none()
+            && self.cursor.is_none()
     }
 
     /// Returns the part of the list to show.
@@ -134,6 +148,7 @@ impl ListQuery {
             ("handover", self.handover.map(|handover| handover_value(handover).to_owned())),
             ("payment", self.payment.map(|payment| payment_value(payment).to_owned())),
             ("book", self.book.map(|book| book.to_string())),
+            ("counter", self.is_without_counter.then(|| "no".into())),
             ("q", Some(self.search.clone())),
             ("page", self.page.map(|page| page.to_string())),
             ("after", self.after.map(format_position)),

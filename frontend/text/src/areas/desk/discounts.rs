@@ -176,7 +176,6 @@ texts! {
         by_staff(reason): en "By staff: {reason}", de "Vom Personal: {reason}";
 
         sales_by_title: en "Sales by title", de "Umsatz je Titel";
-        given: en "Discount given", de "Gewährter Rabatt";
         sale_price_total(amount): en "Sale reductions: {amount}.", de "Nachlass durch Angebotspreise: {amount}.";
 
         import_question:

@@ -111,5 +111,7 @@ texts! {
         sold_out: en "Out of stock", de "Nicht vorrätig";
         archived: en "Archived", de "Archiviert";
         is_gift: en "gift", de "Geschenk";
+        counter_sales: en "Counter sales", de "Ladenverkäufe";
+        till_receipt(number): en "Receipt {number}", de "Bon {number}";
     }
 }

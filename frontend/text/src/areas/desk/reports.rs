@@ -20,29 +20,17 @@ texts! {
             en "Choose a period of up to ten years.",
             de "Wählen Sie einen Zeitraum von höchstens zehn Jahren.";
         sales: en "Sales", de "Umsatz";
-        sales_hint: en "including tax, by order date", de "inkl. Steuer, nach Bestelldatum";
-        copies: en "Copies sold", de "Verkaufte Exemplare";
-        average: en "Average order", de "Je Bestellung";
         chart(day, amount):
             en "Sales chart. Highest: {day}, {amount}.",
             de "Umsatzdiagramm. Höchster Wert: {day}, {amount}.";
         no_sales: en "Nothing was sold in this period.", de "In diesem Zeitraum wurde nichts verkauft.";
         by_day: en "Figures by day", de "Zahlen nach Tagen";
         day: en "Day", de "Tag";
-        takings: en "Takings", de "Einnahmen";
-        takings_hint:
-            en "Payments less refunds, by the date they were recorded. Counter sales go through your till and aren’t included.",
-            de "Zahlungen abzüglich Erstattungen, am Tag ihrer Erfassung. Ladenverkäufe laufen über Ihre Kasse und sind nicht enthalten.";
         unknown_method: en "Method not recorded", de "Zahlungsart nicht erfasst";
         best_sellers: en "Bestsellers", de "Bestseller";
-        of_titles(shown, all):
-            en "{shown} of {all} titles; see the restock suggestions for all of them",
-            de "{shown} von {all} Titeln; alle stehen in den Nachbestellvorschlägen";
         title: en "Title", de "Titel";
         sold: en "Sold", de "Verkauft";
         left: en "In stock", de "Bestand";
-        files: en "Download CSV", de "CSV herunterladen";
-        takings_by_day: en "Takings by day", de "Einnahmen nach Tagen";
         documents: en "Invoices and credit notes", de "Rechnungen und Korrekturen";
         reorder: en "Restock suggestions", de "Nachbestellvorschläge";
         semicolons:
@@ -58,19 +46,91 @@ texts! {
             de "{year} haben Sie für {amount} netto an Privatkundschaft im EU-Ausland verkauft. Fragen Sie Ihre Steuerberatung, wann Sie die dortigen Sätze eintragen.";
 
         for_adviser: en "For your accountant", de "Für die Steuerberatung";
-        month: en "Month", de "Monat";
-        download_month: en "Download selected month", de "Monat herunterladen";
-        month_hint:
-            en "A zip file with every invoice and credit note as a PDF, plus spreadsheets of invoices, payments and takings. For counter sales, see your till records.",
-            de "Eine Zip-Datei mit allen Rechnungen und Korrekturen als PDF sowie Tabellen der Rechnungen, Zahlungen und Einnahmen. Ladenverkäufe finden Sie in Ihrer Kasse.";
         stock: en "Stock valuation", de "Aktueller Bestand mit Warenwert";
         payments: en "Payments and refunds", de "Zahlungen und Erstattungen";
-        whole_period: en "Everything for this period (zip)", de "Alles aus diesem Zeitraum (Zip)";
         lacks_font(file):
             en "{file}: this document needs a font that isn’t installed on the server. Search for its number at the desk and print it from there.",
             de "{file}: Auf dem Server fehlt eine Schrift für diesen Beleg. Suchen Sie in der Verwaltung nach seiner Nummer und drucken Sie ihn dort aus.";
         maybe_incomplete:
             en "Part of the shop was down, so some documents and payments may be missing. Download this file again later.",
             de "Ein Teil des Shops war ausgefallen, daher können Belege und Zahlungen fehlen. Laden Sie die Datei später noch einmal herunter.";
+
+        sales_hint: en "with tax, after returns, by order date", de "inkl. Steuer, nach Rückgaben, nach Bestelldatum";
+        days(count): en "{count} days", de "{count} Tage";
+        other_dates: en "Other dates", de "Anderer Zeitraum";
+        website: en "Website", de "Website";
+        counter: en "In the shop", de "Im Laden";
+        all_sales: en "All sales", de "Gesamt";
+        copies(count): en { One: "{count} copy", Other: "{count} copies" }, de { One: "{count} Exemplar", Other: "{count} Exemplare" };
+        orders(count): en { One: "{count} order", Other: "{count} orders" }, de { One: "{count} Bestellung", Other: "{count} Bestellungen" };
+        copies_in(copies, orders): en "{copies} in {orders}", de "{copies}, {orders}";
+        test_payments(count, amount):
+            en {
+                One: "One test payment ({amount}) involved no real money, and is left out of the figures.",
+                Other: "{count} test payments ({amount}) involved no real money, and are left out of the figures.",
+            },
+            de {
+                One: "Bei einer Testzahlung ({amount}) ist kein Geld geflossen. Sie fehlt in den Zahlen.",
+                Other: "Bei {count} Testzahlungen ({amount}) ist kein Geld geflossen. Sie fehlen in den Zahlen.",
+            };
+        to_money: en "From sales to money received", de "Vom Umsatz zu den Einnahmen";
+        to_money_hint: en "before fees; your till took the shop’s sales", de "vor Gebühren; Ladenverkäufe laufen über Ihre Kasse";
+        website_sales: en "Website sales", de "Umsatz der Website";
+        way_to_money:
+            en [
+                "Not paid by the end of the period",
+                "Orders without a customer, paid at your till",
+                "Paid before the period",
+                "Paid, but since cancelled, returned or to be refunded",
+                "Paid for earlier orders",
+                "Refunded for earlier orders",
+                "Paid ahead for books that hadn’t come yet",
+            ],
+            de [
+                "Am Ende des Zeitraums nicht bezahlt",
+                "Bestellungen ohne Namen, bezahlt an Ihrer Kasse",
+                "Vor dem Zeitraum bezahlt",
+                "Bezahlt, aber inzwischen storniert, zurückgegeben oder zu erstatten",
+                "Bezahlt für frühere Bestellungen",
+                "Erstattet für frühere Bestellungen",
+                "Angezahlt für Bücher, die noch nicht da waren",
+            ];
+        takings: en "Money received", de "Einnahmen";
+        takings_by_day: en "Money received, by day", de "Einnahmen nach Tagen";
+        to_invoices: en "From sales to invoices", de "Vom Umsatz zu den Rechnungen";
+        way_to_invoices:
+            en [
+                "Not invoiced by the end of the period",
+                "Orders without a customer",
+                "Invoiced before the period",
+                "Invoiced, and credited later",
+                "Invoiced for earlier orders",
+                "Credited for earlier orders",
+                "Invoiced for books that hadn’t come yet",
+            ],
+            de [
+                "Am Ende des Zeitraums nicht berechnet",
+                "Bestellungen ohne Namen",
+                "Vor dem Zeitraum berechnet",
+                "Berechnet und später korrigiert",
+                "Berechnet für frühere Bestellungen",
+                "Korrigiert für frühere Bestellungen",
+                "Berechnet für Bücher, die noch nicht da waren",
+            ];
+        invoiced: en "Invoiced", de "Berechnet";
+        of_which_tax: en "Of which tax", de "Davon Steuer";
+        zip_contents:
+            en "One zip file with all invoices and credit notes, payments and refunds, tax and gift cards.",
+            de "Eine Zip-Datei mit allen Rechnungen und Korrekturen, Zahlungen und Erstattungen, Steuern und Gutscheinen.";
+        download(month): en "Download {month}", de "{month} herunterladen";
+        download_period: en "Download this period", de "Zeitraum herunterladen";
+        send_till_report:
+            en "Sales in the shop aren’t in it, so send your till’s report too.",
+            de "Ladenverkäufe sind nicht enthalten. Legen Sie den Bericht Ihrer Kasse bei.";
+        files: en "Single files", de "Einzelne Dateien";
+        all_titles: en "All titles (CSV)", de "Alle Titel (CSV)";
+        unspent(amount): en "{amount} unspent", de "{amount} offenes Guthaben";
+        taken_off(amount): en "{amount} taken off", de "{amount} nachgelassen";
+        discount_total(discount, orders, sales): en "{discount} off {orders}, with sales of {sales}", de "{discount} Nachlass, {orders}, {sales} Umsatz";
     }
 }

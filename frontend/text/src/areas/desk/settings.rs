@@ -4,11 +4,14 @@ use crate::macros::texts;
 
 texts! {
     desk_settings: DeskSettingTexts {
-        shop_title: en "Shop", de "Shop";
+        shop_title: en "Shop details", de "Angaben zum Shop";
         delivery_title: en "Delivery", de "Versand";
         tax_title: en "Tax", de "Steuer";
         payment_title: en "Payment", de "Zahlung";
-        orders_title: en "Orders", de "Bestellungen";
+        orders_title: en "Collection and returns", de "Abholung und Rückgabe";
+        strangers_title: en "Anonymous and unpaid orders", de "Anonyme und unbezahlte Bestellungen";
+        retention_title: en "How long data is kept", de "Aufbewahrung von Daten";
+        fixed_prices_title: en "Fixed book prices", de "Buchpreisbindung";
         mail_title: en "Email", de "E-Mail";
         legal_title: en "Terms and policies", de "Rechtstexte";
         appearance_title: en "Appearance", de "Gestaltung";
@@ -18,33 +21,25 @@ texts! {
         shop_intro:
             en "These details appear on the shop’s pages, in emails and on invoices. Customers collect their books from this address.",
             de "Diese Angaben erscheinen im Shop, in E-Mails und auf Rechnungen. An dieser Anschrift holt Ihre Kundschaft die Bücher ab.";
-        save_shop: en "Save shop details", de "Angaben speichern";
         delivery_intro:
-            en "Add a row for each rate. A country can have several, such as standard and express; the first one is preselected. For another price on larger orders, add a row with the same name. Collection from the shop is always free.",
-            de "Legen Sie für jede Versandart eine Zeile an. Ein Land kann mehrere haben, etwa Standard und Express; die erste ist vorausgewählt. Für einen anderen Preis bei größeren Bestellungen fügen Sie eine Zeile mit demselben Namen hinzu. Die Abholung ist immer kostenlos.";
-        save_delivery: en "Save delivery settings", de "Versandangaben speichern";
+            en "The checkout preselects the first rate that fits, so put local delivery at the top. Collection is always free.",
+            de "An der Kasse ist die erste passende Versandart vorausgewählt. Setzen Sie die Lieferung vor Ort daher nach oben. Die Abholung ist immer kostenlos.";
         tax_intro:
             en "Delivery is taxed in proportion to the goods. If your shop is in the EU and its prices include tax, EU countries without a row get your own rates. When a rate changes, add a row with its start date.",
             de "Der Versand wird anteilig wie die Waren besteuert. Liegt Ihr Shop in der EU und enthalten Ihre Preise die Steuer, gelten für EU-Länder ohne eigene Zeile Ihre eigenen Sätze. Ändert sich ein Satz, ergänzen Sie eine Zeile mit dem Startdatum.";
-        save_tax: en "Save tax settings", de "Steuerangaben speichern";
         payment_intro:
             en "The payment methods you offer. Customers see your bank details when they need to pay by bank transfer.",
             de "Die Zahlungsarten, die Sie anbieten. Wer per Überweisung zahlt, sieht Ihre Bankverbindung.";
-        save_payment: en "Save payment settings", de "Zahlungsarten speichern";
         orders_intro:
-            en "How long you hold packed orders, which notifications you get, and who can order. Reminder and cancellation settings apply to new orders.",
-            de "Wie lange Sie gepackte Bücher zurücklegen, worüber Sie benachrichtigt werden und wer bestellen darf. Erinnerung und Stornierung gelten für neue Bestellungen.";
-        save_orders: en "Save order settings", de "Einstellungen speichern";
+            en "How long you hold packed orders, and how long customers can return books. Reminders, cancellations and the return period apply to new orders.",
+            de "Wie lange Sie gepackte Bücher zurücklegen und wie lange eine Rückgabe möglich ist. Erinnerung, Stornierung und Rückgabefrist gelten für neue Bestellungen.";
         mail_intro:
             en "The mail server that sends confirmations and invoices. Your email provider can give you the details. If you add your own text, it replaces the first paragraph of that email.",
             de "Der Mailserver, der Bestätigungen und Rechnungen versendet. Die Zugangsdaten erhalten Sie von Ihrem E-Mail-Anbieter. Ein eigener Text ersetzt den ersten Absatz der jeweiligen E-Mail.";
-        save_mail: en "Save email settings", de "E-Mail-Einstellungen speichern";
         legal_intro:
             en "Each text gets its own page and a link in the footer. Ask your legal adviser to check them.",
             de "Jeder Text erhält eine eigene Seite und einen Link in der Fußzeile. Lassen Sie die Texte rechtlich prüfen.";
-        save_legal: en "Save terms and policies", de "Rechtstexte speichern";
         save_all: en "Save all sections", de "Alle Abschnitte speichern";
-        to_appearance: en "Logo and home page", de "Logo und Startseite";
 
         unsaved: en "Nothing was saved.", de "Nichts wurde gespeichert.";
         invalid_fields:
@@ -74,8 +69,8 @@ texts! {
             en "Everything except the currency has been saved. Please save again to change the currency too.",
             de "Alles außer der Währung wurde gespeichert. Bitte speichern Sie erneut, um auch die Währung zu ändern.";
         proposals_saved:
-            en "The usual settings for your country have been filled in. Please check the time zone, the currency and the Tax section.",
-            de "Die in Ihrem Land üblichen Einstellungen wurden ergänzt. Bitte prüfen Sie Zeitzone, Währung und den Abschnitt „Steuer“.";
+            en "The usual settings for your country have been filled in. Please check the time zone and the currency.",
+            de "Die in Ihrem Land üblichen Einstellungen wurden ergänzt. Bitte prüfen Sie Zeitzone und Währung.";
 
         new_row: en "New row", de "Neue Zeile";
         remove_row: en "Remove", de "Entfernen";
@@ -178,8 +173,10 @@ texts! {
         delivery: en "Delivery charges", de "Versandkosten";
         vat: en "Tax rates", de "Steuersätze";
         tax_number: en "VAT or tax number", de "USt-IdNr. oder Steuernummer";
-        bank: en "Bank details", de "Bankverbindung";
-        bank_hint: en "Account holder, account number and bank.", de "Kontoinhaber, IBAN und Bank.";
+        bank: en "Bank details or how to pay", de "Bankverbindung oder Zahlungshinweis";
+        bank_hint:
+            en "Invoices show this text. Enter your account, or any other instruction, such as “Make cheques payable to…”.",
+            de "Dieser Text steht auf Rechnungen. Tragen Sie Kontoinhaber, IBAN und Bank ein, oder einen anderen Hinweis wie „Zahlbar im Laden“.";
         url: en "Web address", de "Webadresse";
         url_hint:
             en "For example, https://shop.example. It’s used for links in emails, and customers return to it after paying online.",
@@ -216,5 +213,45 @@ texts! {
         default_url_hint(url):
             en "Leave this blank, and links in emails will begin with {url}.",
             de "Lassen Sie das Feld leer: Links in E-Mails beginnen dann mit {url}.";
+
+        your_shop: en "Your shop", de "Ihr Shop";
+        selling: en "Selling", de "Verkauf";
+        advanced: en "Advanced", de "Erweitert";
+        advanced_hint: en "Most shops never need these.", de "Die meisten Shops brauchen das nie.";
+        needs_attention: en "Please check", de "Bitte prüfen";
+        stripe_in_test_mode: en "Stripe in test mode", de "Stripe im Testmodus";
+        texts_missing: en "Texts missing", de "Texte fehlen";
+        none_yet: en "None yet", de "Noch keine";
+        no_address: en "No address yet", de "Noch keine Anschrift";
+        has_logo: en "Your logo, colour and home page", de "Ihr Logo, Farbe und Startseite";
+        no_logo: en "No logo yet · colour and home page", de "Noch kein Logo · Farbe und Startseite";
+        texts_written(count, all): en "{count} of {all} published", de "{count} von {all} veröffentlicht";
+        administrators(count):
+            en { One: "{count} administrator", Other: "{count} administrators" },
+            de { One: "{count} mit Verwaltungsrechten", Other: "{count} mit Verwaltungsrechten" };
+        sellers(count): en { One: "{count} seller", Other: "{count} sellers" }, de { One: "{count} im Verkauf", Other: "{count} im Verkauf" };
+        no_mail_server: en "Not set up, so nobody gets emails", de "Nicht eingerichtet, niemand erhält E-Mails";
+        mails_both: en "Customers get emails, and you get one for each order", de "E-Mails an die Kundschaft, und an Sie bei jeder Bestellung";
+        mails_customers: en "Customers get emails about their orders", de "Die Kundschaft erhält E-Mails zu ihren Bestellungen";
+        last_backup(time): en "Last backup: {time}", de "Letzte Sicherung: {time}";
+        only_collection: en "No rates yet, so customers collect", de "Noch keine Versandart, nur Abholung";
+        rates_to(count, countries):
+            en { One: "{count} rate: {countries}", Other: "{count} rates: {countries}" },
+            de { One: "{count} Versandart: {countries}", Other: "{count} Versandarten: {countries}" };
+        held_and_returned(held, returned):
+            en "Days to collect: {held} · days to return: {returned}",
+            de "Tage zum Abholen: {held} · Tage für die Rückgabe: {returned}";
+        no_tax: en "No rates yet", de "Noch keine Steuersätze";
+        rates_added(count):
+            en { One: "{count} rate, added at checkout", Other: "{count} rates, added at checkout" },
+            de { One: "{count} Satz, an der Kasse aufgeschlagen", Other: "{count} Sätze, an der Kasse aufgeschlagen" };
+        rates_included(count):
+            en { One: "{count} rate, included in your prices", Other: "{count} rates, included in your prices" },
+            de { One: "{count} Satz, in den Preisen enthalten", Other: "{count} Sätze, in den Preisen enthalten" };
+        looks_up: en "Details of new ISBNs are filled in from libraries", de "Angaben zu neuen ISBNs kommen aus Bibliotheken";
+        looks_nothing_up: en "You type the details of new ISBNs yourself", de "Angaben zu neuen ISBNs tragen Sie selbst ein";
+        addresses_stay(years):
+            en { One: "Addresses stay on invoices for {years} year", Other: "Addresses stay on invoices for {years} years" },
+            de { One: "Anschriften bleiben {years} Jahr auf Rechnungen", Other: "Anschriften bleiben {years} Jahre auf Rechnungen" };
     }
 }

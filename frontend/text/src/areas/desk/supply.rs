@@ -8,7 +8,6 @@ texts! {
         suppliers_intro:
             en "The suppliers you order books from. The first is your main supplier. The dates customers see are based on these times.",
             de "Bei diesen Lieferanten bestellen Sie Bücher. Der erste ist Ihr Hauptlieferant. Aus diesen Zeiten ergeben sich die Liefertermine für Ihre Kundschaft.";
-        save_suppliers: en "Save suppliers", de "Lieferanten speichern";
         no_suppliers:
             en "No suppliers yet. Customers can only order books you have in stock.",
             de "Keine Lieferanten. Die Kundschaft kann nur vorrätige Bücher bestellen.";
@@ -152,5 +151,17 @@ texts! {
         moved_to(supplier):
             en "This title has been moved to {supplier}. Give the customers waiting for it a new date.",
             de "Der Titel ist jetzt bei {supplier} zu bestellen. Nennen Sie der Kundschaft den neuen Termin.";
+        mail_is_held(orders):
+            en "The email for {orders} will follow within a week, because one about a new date was sent recently.",
+            de "Die E-Mail für {orders} folgt innerhalb einer Woche, weil erst kürzlich ein neuer Termin mitgeteilt wurde.";
+        mail_needs_server(orders):
+            en "The email for {orders} is waiting until you set up a mail server.",
+            de "Die E-Mail für {orders} wartet, bis ein Mailserver eingerichtet ist.";
+        write_yourself(orders):
+            en "No email will be sent for {orders}, and there’s no phone number, so please write to the customer.",
+            de "Für {orders} wird keine E-Mail verschickt, und eine Telefonnummer fehlt. Bitte schreiben Sie selbst.";
+        unreachable(orders):
+            en "There’s no email address or phone number for {orders}.",
+            de "Zu {orders} gibt es weder E-Mail-Adresse noch Telefonnummer.";
     }
 }

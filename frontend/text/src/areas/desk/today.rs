@@ -102,5 +102,13 @@ texts! {
         payment_page_opened(time): en "Payment page opened on {time}", de "Zahlungsseite geöffnet am {time}";
         not_refunded: en "Not refunded.", de "Nicht erstattet.";
         refunds_unknown: en "Check in Stripe for refunds.", de "Etwaige Erstattungen sehen Sie bei Stripe.";
+        welcome: en "Welcome! What’s your shop called, and where is it?", de "Willkommen! Wie heißt Ihr Laden, und wo ist er?";
+        welcome_hint:
+            en "The country decides your currency, time zone and tax.",
+            de "Vom Land hängen Währung, Zeitzone und Steuer ab.";
+        save_and_go_on: en "Save and continue", de "Speichern und weiter";
+        no_orders_yet:
+            en "No orders yet. When the first one comes, this page will show what to pack.",
+            de "Noch keine Bestellungen. Sobald die erste eingeht, sehen Sie hier, was zu packen ist.";
     }
 }

@@ -61,9 +61,6 @@ texts! {
         went_on_sale(order, copies, title):
             en "Order {order} no longer needs {copies} × {title}, which can go back on the shelf.",
             de "Bestellung {order} braucht {copies} × {title} nicht mehr. Bitte ins Regal stellen.";
-        tell_yourself(orders):
-            en "All the books are here for {orders}, but no email will be sent, so please call instead.",
-            de "Für {orders} sind alle Bücher da, es wird aber keine E-Mail verschickt. Bitte rufen Sie an.";
         undo_spares:
             en "Copies that were put aside stay with their orders. If one of them isn’t actually here, open its order and report it as missing.",
             de "Zurückgelegte Exemplare bleiben ihren Bestellungen zugeordnet. Falls eines fehlt, öffnen Sie die Bestellung und melden Sie es dort.";

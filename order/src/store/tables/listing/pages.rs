@@ -9,7 +9,7 @@ use order_rules::listing::entry::{
     ALL_TIMES, COMPLETE, COPIES, DELIVERED, GROSS, MISSING, SALES, SLOT_MS, book_list, kind_mask, part_country, slots,
 };
 use order_rules::listing::messages::{ListQuery, SealedOrder, SealedPage};
-use order_rules::listing::{Count, DaySales, OrderFilter, Tab};
+use order_rules::listing::{Count, DaySales, HandoverFilter, OrderFilter, Tab};
 use order_rules::report::Period;
 use order_rules::waiting::Demand;
 use sql::{Data, Row, Value, Valued as _, all, first, of_each, only, parsed, signed};
@@ -37,7 +37,7 @@ const LATEST_FIRST: &str = selected!("order_id", "order by since_ms desc, number
 const COUNT_ROWS: &str = selected!("count(*) as orders", "");
 const TOTAL: &str = "select cast(coalesce(sum(amount), 0) as bigint) as orders from tally
     where name = ?1 and slot >= ?2 and slot < ?3 and (part & ?4) <> 0";
-const SIZES: &str = "select name, amount from tally where name = ?1 and slot = -1 and amount > 0";
+const SIZES: &str = "select name, part, amount from tally where name = ?1 and slot = -1 and amount > 0";
 const OLDEST: &str = "select since_ms from list_row where list = ?1 order by since_ms limit 1";
 const BY_SLOT: &str = "select slot, amount from tally where name = ?1 and slot >= ?2 and slot < ?3 and amount > 0";
 const MISSING_OF: &str =
@@ -176,10 +176,12 @@ pub(crate) fn page(from: &dyn Data, ListQuery { filter, page }: &ListQuery) -> s
 pub(crate) fn counts(from: &dyn Data) -> sql::Result<BTreeMap<String, Count>> {
     let names: Vec<&str> = Tab::all().map(Tab::name).collect();
     let mut counts = BTreeMap::<String, Count>::new();
-    for (name, orders) in
-        of_each(from, SIZES, &names, |row| Ok((row.get::<String>("name")?, row.get::<u64>("amount")?)))?
-    {
-        counts.entry(name).or_default().orders += orders;
+    let counter = kind_mask(&OrderFilter { handover: Some(HandoverFilter::Counter), ..OrderFilter::default() });
+    let read = |row: &Row<'_>| Ok((row.get::<String>("name")?, row.get::<u64>("part")?, row.get::<u64>("amount")?));
+    for (name, kind, orders) in of_each(from, SIZES, &names, read)? {
+        let count = counts.entry(name).or_default();
+        count.orders += orders;
+        count.at_counter += if kind & u64::from(counter) == 0 { 0 } else { orders };
     }
     for tab in Tab::all().filter(|tab| tab.is_work_list()) {
         if let Some(count) = counts.get_mut(tab.name()) {
