@@ -70,7 +70,7 @@ pub(super) async fn change(AdministratorForm(desk, fields): AdministratorForm<BT
     let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
     let mut submission = Submission::read(&desk, fields, &settings)?;
     if submission.action == Action::TestKey {
-        submission.is_joint |= submission.section.replace(SettingsSection::Payment).is_none();
+        submission.section = Some(SettingsSection::Payment);
         let (notice, errors) = stripe_key::check(&desk, &submission.form).await;
         let unsaved = Unsaved::unchecked(&desk.shop, &submission.form, StatusCode::OK, errors);
         return Ok(Unsaved { notice: Some(notice), ..unsaved }.show(&desk, submission).await);

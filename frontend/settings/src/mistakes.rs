@@ -76,7 +76,10 @@ impl ShopSettings {
                 (Setting::Region, texts.setup().region_missing().into())
             }
             (None, Some(home)) if !self.pricing.tax_rates.has_rate(home, &TaxClass::BOOKS, day) => {
-                (Setting::Vat, texts.setup().no_rate_today(home))
+                let country = text::countries::name(home.country, texts.language);
+                let place =
+                    home.region.as_ref().map_or_else(|| country.clone(), |region| format!("{region}, {country}"));
+                (Setting::Vat, texts.setup().no_rate_today(place))
             }
             (None, Some(_)) => return None,
         };

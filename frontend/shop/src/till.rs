@@ -124,7 +124,11 @@ impl Till {
         let mut order = bought.receipt.order;
         if !line.receipt.is_empty() && order.till_receipt().is_none() {
             let receipt = EventKind::RungUp(line.receipt.chars().take(MAX_RECEIPT_CHARS).collect());
-            order = self.counter.orders.orders.add_event(&order, receipt, by.clone()).await?;
+            match self.counter.orders.orders.add_event(&order, receipt, by.clone()).await {
+                Ok(with_receipt) => order = with_receipt,
+                // The copies are sold, and the sale must be completed with or without its number.
+                Err(problem) => tracing::warn!(%problem, "a sale of the till lacks the number of its receipt"),
+            }
         }
         Ok(self.counter.complete(order, by).await?)
     }

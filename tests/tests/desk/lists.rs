@@ -284,6 +284,6 @@ mod slow {
         fields.extend(shown.map(|value| ("shown", value)));
         acts(&service, &fields, &[]).await.has_text(&["50 orders were marked as packed."]);
         let page = service.shows("/desk/orders?tab=to-pack", ">2 orders<").await;
-        page.has_text(&["To pack 2 To ship 0 Ready to collect 50"]);
+        page.has_text(&["To pack 2 Ready to collect 50"]);
     }
 }

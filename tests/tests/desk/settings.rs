@@ -138,6 +138,8 @@ async fn a_rate_is_added_moved_and_removed_without_overwriting_a_colleague() {
     let removed = send(&list, &[("remove", "0")]).await;
     removed.has_text(&["“Bike” has been removed."]);
     assert_eq!(stored(&service, "delivery").await, "DE 3.90; name Standard");
+    service.desk.opens(&format!("{RATE}?country=DE&name=Bike")).await.has_status(404);
+    service.desk.opens(&format!("{RATE}?country=DE&name=Standard")).await.has_status(200);
     send(&list, &[("up", "1")]).await.has_status(409);
     send_section(&service, &removed, &["delivery"], &[]).await.has_status(303);
     send(&list, &[("up", "1")]).await.has_status(303);

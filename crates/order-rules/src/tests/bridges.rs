@@ -70,9 +70,9 @@ fn period() -> Period {
 }
 
 fn sum(bridge: &Bridge) -> i64 {
-    let Bridge { open, open_orders: _, anonymous, beforehand, surplus, for_earlier, back_for_earlier, for_later } =
+    let Bridge { open, open_orders: _, anonymous, lost, beforehand, surplus, for_earlier, back_for_earlier, for_later } =
         *bridge;
-    open + anonymous + beforehand + surplus + for_earlier + back_for_earlier + for_later
+    open + anonymous + lost + beforehand + surplus + for_earlier + back_for_earlier + for_later
 }
 
 fn stories() -> impl Strategy<Value = Vec<Story>> {

@@ -106,8 +106,9 @@ fn names(texts: Texts, names: impl Iterator<Item = String>) -> String {
     }
 }
 
-fn written_texts(settings: &ShopSettings) -> usize {
-    settings.pages().count()
+/// A shop that does not deliver needs no text about that.
+fn lacks_legal_text(settings: &ShopSettings) -> bool {
+    Setting::PAGES.into_iter().any(|page| page != Setting::Shipping && settings.text(page).is_empty())
 }
 
 fn state(settings: &ShopSettings, texts: Texts, section: SettingsSection) -> String {
@@ -116,7 +117,7 @@ fn state(settings: &ShopSettings, texts: Texts, section: SettingsSection) -> Str
     match section {
         SettingsSection::Shop if settings.address().next().is_none() => words.no_address().into(),
         SettingsSection::Shop => settings.address().collect::<Vec<_>>().join(", "),
-        SettingsSection::Legal => words.texts_written(written_texts(settings), Setting::PAGES.len()),
+        SettingsSection::Legal => words.texts_written(settings.pages().count(), Setting::PAGES.len()),
         SettingsSection::Mail if settings.sender().is_none() => words.no_mail_server().into(),
         SettingsSection::Mail => either(settings.mails_the_shop(), words.mails_both(), words.mails_customers()),
         SettingsSection::Payment => {
@@ -143,7 +144,7 @@ fn warning(desk: &Desk, section: SettingsSection) -> Option<&'static str> {
     match section {
         SettingsSection::Payment if settings.is_payment_test() => Some(words.stripe_in_test_mode()),
         SettingsSection::Mail if !desk.shop.mailer.warnings(desk.texts).is_empty() => Some(words.needs_attention()),
-        SettingsSection::Legal if written_texts(&settings) < Setting::PAGES.len() - 1 => Some(words.texts_missing()),
+        SettingsSection::Legal if lacks_legal_text(&settings) => Some(words.texts_missing()),
         _ => None,
     }
 }

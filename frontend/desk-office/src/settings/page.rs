@@ -78,12 +78,16 @@ impl Entries {
 
     /// Whether the page needs a section: for its entries, or for a mistake that has to be corrected there.
     fn needs(&self, section: SettingsSection) -> bool {
-        let is_joint = self.section.is_none() || self.submission.is_joint;
+        // The form of another section fills these two in by itself, and does so again.
+        let is_implied = |setting| self.section.is_some() && matches!(setting, Setting::TaxMode | Setting::InvoiceFor);
         let is_wrong = |setting: &Setting| {
             self.draft.conflicts.contains(setting) || self.errors.iter().any(|error| error.setting == *setting)
         };
         self.section == Some(section)
-            || section.settings().iter().any(|setting| is_wrong(setting) || is_joint && self.is_sent(*setting))
+            || section
+                .settings()
+                .iter()
+                .any(|setting| is_wrong(setting) || self.is_sent(*setting) && !is_implied(*setting))
     }
 
     pub(super) fn choice(&self, texts: Texts, setting: Setting, list: Vec<ChoiceGroup>) -> Field {

@@ -12,7 +12,9 @@ use actix_web::http::StatusCode;
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::page::{DeskFrame, PageResult, Section};
+use domain::customer::Country;
 use domain::{Money, Problem, ProblemKind};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pricing::DeliveryRate;
 use serde::Deserialize;
 use settings::rate_list::RateList;
@@ -39,6 +41,7 @@ pub(super) struct RatesView {
 
 pub(super) struct RateRow {
     pub(super) position: usize,
+    pub(super) href: String,
     pub(super) name: String,
     /// Its days and limits.
     pub(super) details: String,
@@ -85,6 +88,7 @@ impl RateRow {
             |(minimum, cost): &(Money, Money)| words.price_from(price(*cost), desk.money(minimum.cents().into()));
         Self {
             position,
+            href: format!("{PATH}?country={}&name={}", rate.country, utf8_percent_encode(&rate.name, NON_ALPHANUMERIC)),
             name: name_of(desk, rate),
             details: details.into_iter().flatten().collect::<Vec<_>>().join(" · "),
             price: price(rate.tariff.price),
@@ -135,6 +139,10 @@ impl RatePage {
             0,
             &[Column::Country, Column::RateName, Column::Price, Column::FreeFrom, Column::Days, Column::Goods],
         );
+        for (field, hint) in fields.iter_mut().skip(2).zip([texts.rates().price_hint(), texts.rates().free_from_hint()])
+        {
+            field.hint = hint.into();
+        }
         let codes = cells(0, &[Column::PostalCodes]).into_iter();
         fields.extend(codes.map(|field| Field { hint: texts.rates().limits_hint().into(), ..field.with_class("") }));
         let mut entries = Entries::from_store(&desk.shop, None);
@@ -154,9 +162,12 @@ impl RatePage {
     }
 }
 
+/// Names a rate, because its position would mean another rate once the list has changed. Without a country, the rate is new.
 #[derive(Deserialize)]
 struct RateQuery {
-    position: Option<usize>,
+    country: Option<Country>,
+    #[serde(default)]
+    name: String,
 }
 
 fn no_such_rate(desk: &Desk) -> Problem {
@@ -164,15 +175,18 @@ fn no_such_rate(desk: &Desk) -> Problem {
 }
 
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
-    let RateQuery { position } = desk.query()?;
+    let RateQuery { country, name } = desk.query()?;
     desk.shop.settings.refresh().await;
     let settings = desk.loaded_settings().await?;
     let Draft { baseline, stored, .. } = desk.shop.settings.draft(&SettingsForm::default());
     let shown = stored[&Setting::Delivery].clone();
-    let rows = if let Some(position) = position {
-        let rows =
-            RateList::read(&shown, desk.texts).and_then(|list| list.rows(position, &desk.shop.currency, desk.texts));
-        rows.ok_or_else(|| no_such_rate(&desk))?
+    let mut position = None;
+    let rows = if let Some(country) = country {
+        let list = RateList::read(&shown, desk.texts).ok_or_else(|| no_such_rate(&desk))?;
+        position = list.rates().iter().position(|rate| rate.country == country && rate.is_named(&name));
+        position
+            .and_then(|position| list.rows(position, &desk.shop.currency, desk.texts))
+            .ok_or_else(|| no_such_rate(&desk))?
     } else {
         let mut row = Row::default();
         row.set(Column::Country, settings.text(Setting::Country));

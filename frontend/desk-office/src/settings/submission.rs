@@ -65,8 +65,6 @@ pub(super) struct Submission {
     pub(super) form: SettingsForm,
     /// The section that is saved by itself; `None` for a form with any settings.
     pub(super) section: Option<SettingsSection>,
-    /// Whether the form has the entries of other sections too.
-    pub(super) is_joint: bool,
     pub(super) action: Action,
     /// The tables whose rows have errors, or are still being edited.
     pub(super) tables: BTreeMap<Table, TypedRows>,
@@ -85,9 +83,10 @@ impl Submission {
         let (shop, texts) = (&desk.shop, desk.texts);
         let currency: &str = &shop.currency;
         let section = fields.remove("section");
+        // Pages of version 0.6 send this.
+        fields.remove("joint");
         let mut submission = Self {
             section: SettingsSection::ALL.into_iter().find(|one| Some(one.name()) == section.as_deref()),
-            is_joint: fields.remove("joint").is_some(),
             action: read_action(&mut fields),
             ..Self::default()
         };

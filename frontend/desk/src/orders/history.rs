@@ -96,7 +96,8 @@ impl History<'_> {
             let entry = self.entry(step.at_ms, self.describe_waiting(waiting)?, []);
             return Some(Entry { is_step: step.release().is_some(), ..entry });
         }
-        if order.buys_gift_card() && step.to != Fulfilment::Cancelled {
+        // Nobody has packed these, and the steps of a till's sale have the time of its import.
+        if (order.buys_gift_card() || order.is_till_sale()) && step.to != Fulfilment::Cancelled {
             return None;
         }
         let name = |by: &OperatorName| if by.is_anonymous() { customer() } else { by.to_string() };

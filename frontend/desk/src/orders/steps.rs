@@ -73,6 +73,9 @@ pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<ProgressS
         status: StepStatus::Taken,
     });
     let state = order.fulfilment();
+    if order.is_till_sale() && state == Fulfilment::Shipped {
+        return Vec::from_iter(taken(Fulfilment::Placed));
+    }
     let packed = taken(Fulfilment::Packed).filter(|_| !order.is_counter_sale() && !order.buys_gift_card());
     let last = taken(state).filter(|_| state.next().is_empty());
     let released = order.release().map(|(ms, _)| ProgressStep {

@@ -17,7 +17,6 @@ pub(crate) enum Silence {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Advice {
     MailIsHeld,
-    MailNeedsServer,
     Call,
     Write,
     Unreachable,
@@ -29,9 +28,8 @@ pub(crate) async fn advice(desk: &Desk, orders: &[(&Order, Option<Silence>)]) ->
     let mut groups: BTreeMap<Advice, Vec<&Order>> = BTreeMap::new();
     for &(order, silence) in orders {
         let advice = match silence {
-            _ if !order.has_email_address() => by_hand(desk, order).await,
+            _ if !has_server || !order.has_email_address() => by_hand(desk, order).await,
             Some(Silence::NoSuchMail) => by_hand(desk, order).await,
-            _ if !has_server => Advice::MailNeedsServer,
             Some(Silence::Held) => Advice::MailIsHeld,
             None => continue,
         };
@@ -42,7 +40,6 @@ pub(crate) async fn advice(desk: &Desk, orders: &[(&Order, Option<Silence>)]) ->
         let numbers = order_numbers(orders.into_iter())?;
         Some(match advice {
             Advice::MailIsHeld => words.mail_is_held(numbers),
-            Advice::MailNeedsServer => words.mail_needs_server(numbers),
             Advice::Call => words.ring(numbers),
             Advice::Write => words.write_yourself(numbers),
             Advice::Unreachable => words.unreachable(numbers),

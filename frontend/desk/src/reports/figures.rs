@@ -67,7 +67,7 @@ impl Figures {
         let test_cents: Vec<i64> =
             payments.filter(|payment| !payment.is_reversal).map(|payment| payment.booking.takings()).collect();
         let bridge =
-            |bridge: &Bridge, labels: [&str; 7], total| BridgeView::new(texts, currency, bridge, labels, total);
+            |bridge: &Bridge, labels: [&str; 8], total| BridgeView::new(texts, currency, bridge, labels, total);
         Self {
             sums: sums(texts, currency, report),
             chart: Chart::from_days(texts, currency, &every_day(report, period), Some(today)),
@@ -88,12 +88,21 @@ impl Figures {
 
 impl BridgeView {
     /// `labels` are in the order of the bridge's fields.
-    fn new(texts: Texts, currency: &str, bridge: &Bridge, labels: [&str; 7], total: i64) -> Self {
-        let Bridge { open, open_orders, anonymous, beforehand, surplus, for_earlier, back_for_earlier, for_later } =
-            *bridge;
+    fn new(texts: Texts, currency: &str, bridge: &Bridge, labels: [&str; 8], total: i64) -> Self {
+        let Bridge {
+            open,
+            open_orders,
+            anonymous,
+            lost,
+            beforehand,
+            surplus,
+            for_earlier,
+            back_for_earlier,
+            for_later,
+        } = *bridge;
         let mut labels = labels.map(str::to_owned);
         labels[0] = format!("{} ({})", labels[0], texts.desk_reports().orders(open_orders));
-        let amounts = [open, anonymous, beforehand, surplus, for_earlier, back_for_earlier, for_later];
+        let amounts = [open, anonymous, lost, beforehand, surplus, for_earlier, back_for_earlier, for_later];
         let amount =
             |cents: i64| format!("{}{}", if cents > 0 { "+" } else { "" }, texts.signed_money(cents, currency));
         let rows = labels.into_iter().zip(amounts).filter(|(_, cents)| *cents != 0);

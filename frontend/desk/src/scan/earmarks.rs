@@ -128,7 +128,9 @@ impl ListEditor<'_> {
         let complete: Vec<_> =
             complete.map(|order| (order, is_replaced(order).then_some(Silence::NoSuchMail))).collect();
         let mut sentences = Vec::from_iter(order_numbers(filled()).map(|numbers| words.were_put_aside(numbers)));
-        sentences.extend(untold::advice(self.desk, &complete).await);
+        let advice = untold::advice(self.desk, &complete).await;
+        let numbers = order_numbers(complete.iter().map(|(order, _)| *order)).filter(|_| !advice.is_empty());
+        sentences.extend(numbers.map(|numbers| words.all_books_here(numbers)).into_iter().chain(advice));
         for (item, EarmarkOutcome { order, surplus, next_orders, .. }) in
             outcomes.iter().filter(|(_, outcome)| outcome.surplus > 0)
         {

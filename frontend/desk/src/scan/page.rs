@@ -102,6 +102,7 @@ impl Report {
 #[template(path = "pages/desk/scan.html")]
 struct ScanPage {
     frame: DeskFrame,
+    title: &'static str,
     mode: Mode,
     /// The hidden fields that the browser keeps.
     state: [(&'static str, String); 4],
@@ -194,8 +195,13 @@ impl ListEditor<'_> {
         let rows = join_all(listed.iter().skip(from).take(PAGE_SIZE).map(row)).await;
         let heading = self.heading();
         let empty = self.empty_text();
+        let (section, title) = match mode {
+            Mode::Phone => (Section::PhoneOrder, self.desk.texts.desk().phone_order()),
+            _ => (Section::Scan, self.desk.texts.desk().scan()),
+        };
         let page = ScanPage {
-            frame: self.desk.frame(Section::Scan, self.desk.texts.desk().scan()),
+            frame: self.desk.frame(section, title),
+            title,
             mode,
             state: [
                 ("list", self.list.to_string()),

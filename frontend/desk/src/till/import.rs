@@ -227,7 +227,14 @@ impl Import<'_> {
             file.ambiguous_date.as_ref().map(|date| choices::date_order_field(texts, date, file.date_order));
         let fields = std::iter::once(choices::begin_field(texts, begin)).chain(date_order).collect();
         let errors = has_wrong_begin.then(|| Error::in_field(BEGIN, words.wrong_begin()));
-        let context = Context { texts, zone: settings.zone(), currency: &shop.currency, newest_imported_ms, now_ms };
+        let context = Context {
+            texts,
+            zone: settings.zone(),
+            currency: &shop.currency,
+            newest_imported_ms,
+            now_ms,
+            adds_tax: settings.adds_tax(),
+        };
         let preview = Preview::new(&context, &file, &outcomes);
         let are_options_open = is_first || !self.values.is_empty() || !preview.warnings.is_empty();
         let rows = Box::new(RowQuestions::new(texts, &file.rows, Subject::Sales));

@@ -39,6 +39,7 @@ pub(super) struct Context<'a> {
     pub(super) currency: &'a str,
     pub(super) newest_imported_ms: Option<u64>,
     pub(super) now_ms: u64,
+    pub(super) adds_tax: bool,
 }
 
 pub(super) fn figures(texts: Texts, tally: Tally) -> Vec<(&'static str, String)> {
@@ -92,7 +93,7 @@ impl Preview {
         let sold = file.lines.iter().zip(outcomes).filter(|(_, outcome)| matches!(outcome, LineOutcome::Sale(_)));
         let total = texts.money(sold.map(|(line, _)| line.total_cents()).sum(), context.currency);
         let mut figures = figures(texts, tally);
-        figures.insert(1, (words.their_total(), total));
+        figures.insert(1, (if context.adds_tax { words.total_before_tax() } else { words.their_total() }, total));
         Self {
             period: ends.map_or(words.no_lines().into(), |(first, last)| {
                 words.period(wording::moment(texts, zone, first), wording::moment(texts, zone, last))

@@ -74,8 +74,6 @@ impl Work {
         };
         let lists = Lists { texts, counts: &counts, uneven: &uneven };
         let list = |tab| lists.describe(tab);
-        // Without a mail server, every order has a waiting mail, and an alarm says what to do.
-        let is_work = |to_do: &ToDo| *to_do != ToDo::WaitingMail || desk.settings().sender().is_some();
         let others = ToDo::ALL.into_iter().filter(|to_do| is_listed_apart(*to_do) && lists.size(Tab::ToDo(*to_do)) > 0);
         let rows = OrderRow::all(desk, &oldest.orders).await;
         let waiting = rows.into_iter().zip(&oldest.orders).map(|(row, listed)| {
@@ -95,7 +93,7 @@ impl Work {
             others: waits
                 .then_some(Tab::Waiting)
                 .into_iter()
-                .chain(others.filter(is_work).map(Tab::ToDo))
+                .chain(others.map(Tab::ToDo))
                 .map(list)
                 .chain(supply)
                 .collect(),

@@ -81,5 +81,7 @@ texts! {
         removed(name): en "“{name}” has been removed.", de "„{name}“ wurde entfernt.";
         undo: en "Undo", de "Rückgängig";
         is_gone: en "This rate no longer exists. Open the list of rates again.", de "Diese Versandart gibt es nicht mehr. Öffnen Sie die Liste erneut.";
+        price_hint: en "For the whole order. Enter 0 if it’s free.", de "Für die ganze Bestellung. Mit 0 ist der Versand kostenlos.";
+        free_from_hint: en "The order total from which you charge nothing.", de "Der Bestellwert, ab dem Sie nichts berechnen.";
     }
 }

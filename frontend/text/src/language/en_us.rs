@@ -413,12 +413,13 @@ translation! {
         to_money_hint: "before fees; your register took the store’s sales";
         way_to_money: [
             "Not paid by the end of the period",
-            "Orders without a customer, paid at your register",
+            "Orders without a customer, no payment recorded here",
+            "Charged back, or refunded at Stripe",
             "Paid before the period",
-            "Paid, but since canceled, returned or to be refunded",
+            "Paid, but since canceled, returned, charged back or to be refunded",
             "Paid for earlier orders",
             "Refunded for earlier orders",
-            "Paid ahead for books that hadn’t come yet",
+            "Paid for orders that didn’t count as sales yet",
         ];
         of_which_tax: "Of which sales tax";
         zip_contents: "One zip file with all invoices and credit memos, payments and refunds, sales tax and gift cards.";
@@ -808,6 +809,7 @@ translation! {
             "We didn’t receive your payment in time, so we’ve canceled your order. If you’d still like the books, you can put them back in your cart from your order page.";
         lapsed_gift_text:
             "We didn’t receive your payment in time, so we’ve canceled your order. If you’d still like to give the book, please order it again from the gift list.";
+        bank: "Payment details";
     }
     rates {
         taxed_address: "Local rate for shipped orders";

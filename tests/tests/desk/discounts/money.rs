@@ -385,35 +385,42 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64, purchases: u32) {
         of_goods.map(|cell| cell.replace('.', "").parse::<u64>().expect("an amount")).sum::<u64>(),
         discount_cents
     );
-    assert_rows_of_reports(service, received, copies).await;
+    assert_rows_of_reports(&shop, received, copies).await;
 }
 
-/// Adds an unpaid order, an anonymous one and a sale at the till to the settled orders, and reads the rows of the page.
-async fn assert_rows_of_reports(service: &Service, received: i64, copies: i64) {
+/// Adds orders that are not settled, and a sale at the till, and reads the rows of the page.
+async fn assert_rows_of_reports(shop: &PayingShop, settled: i64, copies: i64) {
+    let service = &shop.service;
+    let total_of = |order: PlacedOrder| cents(&order.json, "total_cents").cast_signed();
+    let refunded = shop.order(&[(7, 1)]).await;
+    shop.stripe.refund_in_dashboard(&shop.pay(&refunded).await, 100).expect("a refund");
+    refunded.document(service, 0).await;
+    service.shows(&refunded.desk, "€1.00").await;
+    let invoiced = settled + total_of(refunded);
     let tax = total(service, "invoices.csv", "vat").await;
     let customer = json!({"name": "Bo", "email": "bo@example.org", "payment": "online"});
     PlacedOrder::place_for(service, &[(3, 1)], Some(customer)).await;
     service.submits("/desk/settings", &[("collection_payments", "on-receipt")]).await;
-    let total_of = |order: PlacedOrder| cents(&order.json, "total_cents").cast_signed();
     let unpaid = total_of(PlacedOrder::place(service, &[(3, 2)], None).await);
     let anonymous = total_of(PlacedOrder::place_for(service, &[(5, 1)], None).await);
     let before = total(service, "titles.csv", "gross").await;
     till::import(&service.desk, &till::sale_just_now("R2", "A8")).await;
     let counter = total(service, "titles.csv", "gross").await - before;
 
-    let web = received + unpaid + anonymous;
-    let [web, all, counter, unpaid, anonymous, received, tax] =
-        [web, web + counter, counter, unpaid, anonymous, received, tax].map(euros);
+    let web = invoiced + unpaid + anonymous;
+    let [web, all, counter, unpaid, anonymous, received, invoiced, tax] =
+        [web, web + counter, counter, unpaid, anonymous, invoiced - 100, invoiced, tax].map(euros);
     service.desk.opens("/desk/reports").await.has_text(&[
-        &format!("Website {web} {} copies in", copies + 3),
-        &format!("In the shop {counter} 1 copy All sales {all} {} copies", copies + 4),
+        &format!("Website {web} {} copies in", copies + 4),
+        &format!("In the shop {counter} 1 copy All sales {all} {} copies", copies + 5),
         &format!(
-            "Website sales {web} Not paid by the end of the period (1 order) −{unpaid} \
-             Orders without a customer, paid at your till −{anonymous} Money received {received}"
+            "Website sales {web} Not paid by the end of the period (1 order) -{unpaid} \
+             Orders without a customer, no payment recorded here -{anonymous} \
+             Charged back, or refunded at Stripe -€1.00 Money received {received}"
         ),
         &format!(
-            "Website sales {web} Not invoiced by the end of the period (1 order) −{unpaid} \
-             Orders without a customer −{anonymous} Invoiced {received} Of which tax {tax}"
+            "Website sales {web} Not invoiced by the end of the period (1 order) -{unpaid} \
+             Orders without a customer -{anonymous} Invoiced {invoiced} Of which tax {tax}"
         ),
     ]);
 }

@@ -65,8 +65,8 @@ texts! {
         next: en "Next", de "Weiter";
 
         no_orders:
-            en ("No orders yet", "Online, phone and counter orders will appear here."),
-            de ("Noch keine Bestellungen", "Hier erscheinen Bestellungen aus dem Shop, per Telefon und von der Theke.");
+            en ("No orders yet", "Online and phone orders will appear here."),
+            de ("Noch keine Bestellungen", "Hier erscheinen Bestellungen aus dem Shop und per Telefon.");
         none_to_pack:
             en ("Nothing to pack", "New orders appear here, oldest first."),
             de ("Nichts zu packen", "Neue Bestellungen erscheinen hier, die älteste zuerst.");

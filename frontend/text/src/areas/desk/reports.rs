@@ -63,7 +63,7 @@ texts! {
         all_sales: en "All sales", de "Gesamt";
         copies(count): en { One: "{count} copy", Other: "{count} copies" }, de { One: "{count} Exemplar", Other: "{count} Exemplare" };
         orders(count): en { One: "{count} order", Other: "{count} orders" }, de { One: "{count} Bestellung", Other: "{count} Bestellungen" };
-        copies_in(copies, orders): en "{copies} in {orders}", de "{copies}, {orders}";
+        copies_in(copies, orders): en "{copies} in {orders}, with phone orders", de "{copies}, {orders} (auch per Telefon)";
         test_payments(count, amount):
             en {
                 One: "One test payment ({amount}) involved no real money, and is left out of the figures.",
@@ -79,21 +79,23 @@ texts! {
         way_to_money:
             en [
                 "Not paid by the end of the period",
-                "Orders without a customer, paid at your till",
+                "Orders without a customer, no payment recorded here",
+                "Charged back, or refunded at Stripe",
                 "Paid before the period",
-                "Paid, but since cancelled, returned or to be refunded",
+                "Paid, but since cancelled, returned, charged back or to be refunded",
                 "Paid for earlier orders",
                 "Refunded for earlier orders",
-                "Paid ahead for books that hadn’t come yet",
+                "Paid for orders that didn’t count as sales yet",
             ],
             de [
                 "Am Ende des Zeitraums nicht bezahlt",
-                "Bestellungen ohne Namen, bezahlt an Ihrer Kasse",
+                "Bestellungen ohne Namen, hier ohne Zahlung",
+                "Zurückgebucht oder bei Stripe erstattet",
                 "Vor dem Zeitraum bezahlt",
-                "Bezahlt, aber inzwischen storniert, zurückgegeben oder zu erstatten",
+                "Bezahlt, aber inzwischen storniert, zurückgegeben, zurückgebucht oder zu erstatten",
                 "Bezahlt für frühere Bestellungen",
                 "Erstattet für frühere Bestellungen",
-                "Angezahlt für Bücher, die noch nicht da waren",
+                "Bezahlt für Bestellungen, die noch kein Umsatz waren",
             ];
         takings: en "Money received", de "Einnahmen";
         takings_by_day: en "Money received, by day", de "Einnahmen nach Tagen";
@@ -102,20 +104,22 @@ texts! {
             en [
                 "Not invoiced by the end of the period",
                 "Orders without a customer",
+                "Charged back, or refunded at Stripe",
                 "Invoiced before the period",
-                "Invoiced, and credited later",
+                "Invoiced, but since credited or charged back",
                 "Invoiced for earlier orders",
                 "Credited for earlier orders",
-                "Invoiced for books that hadn’t come yet",
+                "Invoiced for orders that didn’t count as sales yet",
             ],
             de [
                 "Am Ende des Zeitraums nicht berechnet",
                 "Bestellungen ohne Namen",
+                "Zurückgebucht oder bei Stripe erstattet",
                 "Vor dem Zeitraum berechnet",
-                "Berechnet und später korrigiert",
+                "Berechnet, aber inzwischen korrigiert oder zurückgebucht",
                 "Berechnet für frühere Bestellungen",
                 "Korrigiert für frühere Bestellungen",
-                "Berechnet für Bücher, die noch nicht da waren",
+                "Berechnet für Bestellungen, die noch kein Umsatz waren",
             ];
         invoiced: en "Invoiced", de "Berechnet";
         of_which_tax: en "Of which tax", de "Davon Steuer";
@@ -132,5 +136,11 @@ texts! {
         unspent(amount): en "{amount} unspent", de "{amount} offenes Guthaben";
         taken_off(amount): en "{amount} taken off", de "{amount} nachgelassen";
         discount_total(discount, orders, sales): en "{discount} off {orders}, with sales of {sales}", de "{discount} Nachlass, {orders}, {sales} Umsatz";
+        cards_count_when_spent:
+            en "Gift cards and store credit count when they’re spent, not when they’re issued. Leave them out to compare with your bank.",
+            de "Gutscheine und Guthaben zählen erst beim Einlösen. Lassen Sie sie weg, wenn Sie mit Ihrem Konto vergleichen.";
+        two_tax_totals:
+            en "The tax file has two totals, by invoices and by money received. Your accountant uses one of them.",
+            de "Die Steuerdatei hat zwei Summen, nach Rechnungen und nach Einnahmen. Ihre Steuerberatung verwendet eine davon.";
     }
 }

@@ -154,9 +154,6 @@ texts! {
         mail_is_held(orders):
             en "The email for {orders} will follow within a week, because one about a new date was sent recently.",
             de "Die E-Mail für {orders} folgt innerhalb einer Woche, weil erst kürzlich ein neuer Termin mitgeteilt wurde.";
-        mail_needs_server(orders):
-            en "The email for {orders} is waiting until you set up a mail server.",
-            de "Die E-Mail für {orders} wartet, bis ein Mailserver eingerichtet ist.";
         write_yourself(orders):
             en "No email will be sent for {orders}, and there’s no phone number, so please write to the customer.",
             de "Für {orders} wird keine E-Mail verschickt, und eine Telefonnummer fehlt. Bitte schreiben Sie selbst.";

@@ -83,6 +83,7 @@ texts! {
         no_lines: en "This file has no sales that can be read.", de "Diese Datei enthält keine lesbaren Verkäufe.";
         sales: en "New sales", de "Neue Verkäufe";
         their_total: en "Their total", de "Summe";
+        total_before_tax: en "Their total before tax", de "Summe ohne Steuer";
         questions: en "Questions", de "Rückfragen";
         other_goods: en "Other goods", de "Andere Waren";
         known: en "Already imported", de "Bereits importiert";

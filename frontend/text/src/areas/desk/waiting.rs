@@ -216,5 +216,6 @@ texts! {
         got_copy(order, title):
             en "Order {order} was waiting for {title}, so this copy is now reserved for it. Please put it aside.",
             de "Bestellung {order} hat auf {title} gewartet und bekommt dieses Exemplar: Legen Sie es zurück.";
+        all_books_here(orders): en "All the books are here for {orders}.", de "Für {orders} sind alle Bücher da.";
     }
 }
