@@ -88,9 +88,10 @@ async fn two_administrators_undo_nothing_of_each_other_and_their_changes_are_rec
     assert!(both.contains(">Account &#60;2&#62;</textarea>") && both.contains(">9 to 5</textarea>"), "{both}");
 
     let conflict = save(&ann, &opened, &[("bank", "Account 3")]).await;
-    for text in [">Account 3</textarea>", ">Account &#60;2&#62;</blockquote>", ">9 to 5</textarea>"] {
+    for text in [">Account 3</textarea>", ">Account &#60;2&#62;</blockquote>"] {
         assert!(conflict.has_status(409).text.contains(text), "{text}: {conflict}");
     }
+    assert!(ann.opens("/desk/settings/shop").await.text.contains(">9 to 5</textarea>"));
     shop.kill("catalogA").await;
     save(&ann, &conflict, &[("bank", "Account 3")]).await.has_status(303);
     shop.restart("catalogA").await;

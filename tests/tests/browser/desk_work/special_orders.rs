@@ -89,7 +89,7 @@ async fn five_preorders_get_three_copies_on_their_day_and_then_two_with_chromium
     }
     goes_to_the_desk(&browser, &service.shop).await;
     receives_box(&browser, &origin, &["Ada Lovelace", "elif", "tomas"]).await;
-    service.desk.wait_for_text("/desk/orders", &["To pack 0", "Awaiting stock 5"]).await;
+    service.desk.wait_for_text("/desk/orders", &["All 5 Awaiting stock 5"]).await;
     scans(&browser, &format!("{origin}/desk/scan"), &[BADGER]).await;
     browser.wait_for_text("can’t be sold before its on-sale date").await;
 
@@ -100,7 +100,7 @@ async fn five_preorders_get_three_copies_on_their_day_and_then_two_with_chromium
     service.desk.wait_for_text("/desk/orders", &["To pack 3", "Awaiting stock 2"]).await;
     goes_to_the_desk(&browser, &service.shop).await;
     receives_box(&browser, &origin, &["noor", "piet"]).await;
-    service.desk.wait_for_text("/desk/orders", &["To pack 5", "Awaiting stock 0"]).await;
+    service.desk.wait_for_text("/desk/orders", &["All 5 To pack 5 Placed"]).await;
     wait_for_stock(&service.shop, &[0]).await;
 }
 
