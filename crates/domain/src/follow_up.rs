@@ -2,6 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+/// The weeks for which a completed order keeps its customer, unless the owner has chosen another time.
+pub const DEFAULT_CUSTOMER_WEEKS: u8 = 8;
+
 /// The owner's choices at the time of an order. They are part of its terms, so a new choice never reaches older orders.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -15,6 +18,9 @@ pub struct FollowUp {
     /// The whole days after packing for which unpaid books are kept.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lapse_days: Option<u16>,
+    /// The weeks for which the completed order keeps its customer; `None` for [`DEFAULT_CUSTOMER_WEEKS`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer_weeks: Option<u8>,
 }
 
 impl FollowUp {

@@ -2,8 +2,9 @@
 
 use crate::calendar::{Date, ZonedDateTime};
 use crate::supplier::Supplier;
+use crate::tax::TaxClass;
 use crate::waiting::Expectation;
-use crate::{ItemState, Money, Published};
+use crate::{Format, ItemState, Money, Published};
 
 /// The `supply` of a book that is no longer available.
 pub const NO_SUPPLIER: &str = "none";
@@ -49,10 +50,11 @@ pub struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    /// The supplier that staff have entered, or else the first of those whose lists have the best answer.
+    /// The supplier that staff have entered, or else the first of those whose lists have the best answer, or else the `usual` one.
     pub fn new(
         book: &ItemState,
         suppliers: &'a [Supplier],
+        usual: Option<&'a Supplier>,
         listed: impl Fn(&Supplier) -> Option<Availability>,
         today: Date,
     ) -> Option<Self> {
@@ -66,7 +68,8 @@ impl<'a> Source<'a> {
             None => suppliers
                 .iter()
                 .filter_map(|supplier| Some((supplier, listed(supplier)?)))
-                .min_by_key(|(_, answer)| *answer)?,
+                .min_by_key(|(_, answer)| *answer)
+                .or_else(|| Some((usual.filter(|_| book.is_trade_book())?, book.assumed_availability(today))))?,
         };
         let entered_day = book.expected.value.filter(|day| today <= day.last_of_month());
         Some(Self { supplier: Some(supplier), availability: entered_day.map_or(availability, Availability::Expected) })
@@ -77,6 +80,12 @@ impl<'a> Source<'a> {
 pub const LIST_DAYS: i32 = 7;
 
 impl ItemState {
+    /// Whether any wholesaler may have it: it is a new book with an ISBN, and names no supplier of its own.
+    fn is_trade_book(&self) -> bool {
+        let is_goods = self.format.value == Some(Format::Other) || self.tax_class.value == TaxClass::STANDARD;
+        self.isbn.value.is_some() && self.supply.value.is_empty() && self.can_be_reordered() && !is_goods
+    }
+
     /// The availability of a book that is in no list.
     pub fn assumed_availability(&self, today: Date) -> Availability {
         self.awaited_publication(today).unwrap_or(Availability::NotKnown)

@@ -11,6 +11,7 @@ use crate::{advance_payment, balances, conflicts, delays, long_waits, online_pay
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::{Direction, Method, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
+use domain::follow_up::DEFAULT_CUSTOMER_WEEKS;
 use domain::follow_up::ShopMail;
 use domain::online_payment::PaymentEvent;
 use domain::order::Order;
@@ -22,8 +23,6 @@ use std::collections::BTreeSet;
 const DOCUMENT_WAIT_MS: u64 = 3_000;
 /// Time for which the first mail waits for an online payment. Most customers pay within it, and need no warning.
 pub const PAYMENT_WAIT_MS: u64 = 10 * MINUTE_MS;
-/// Retention of a customer's data after the last activity of a completed order.
-const CUSTOMER_RETENTION_MS: u64 = 8 * WEEK_MS;
 /// The longest year, so that no address on an invoice is erased early.
 const YEAR_MS: u64 = 366 * DAY_MS;
 
@@ -433,9 +432,9 @@ pub fn is_open(order: &Order, task: Task) -> bool {
 }
 
 fn erasure(order: &Order) -> Option<(Task, u64)> {
-    order.terms.as_ref()?;
+    let weeks = order.terms.as_ref()?.follow_up.customer_weeks.unwrap_or(DEFAULT_CUSTOMER_WEEKS);
     if !order.has_event(&EventKind::Erased) {
-        return is_completed(order).then(|| (Task::Erase, last_activity_ms(order) + CUSTOMER_RETENTION_MS));
+        return is_completed(order).then(|| (Task::Erase, last_activity_ms(order) + u64::from(weeks) * WEEK_MS));
     }
     let end_ms = |(issued_ms, document): (u64, &Document)| {
         issued_ms + u64::from(document.retention_years.unwrap_or(DEFAULT_RETENTION_YEARS)) * YEAR_MS

@@ -18,6 +18,8 @@ pub enum SetupStep {
     Samples,
     /// The shop has books of its own.
     Books,
+    /// Customers can order books that are sold out.
+    SoldOut,
     /// Tax and delivery.
     Tax,
     /// Ways to pay.
@@ -60,11 +62,12 @@ pub struct TitleCounts {
 
 impl SetupStep {
     /// All steps, in the order of the list.
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; 18] = [
         Self::Name,
         Self::Country,
         Self::Samples,
         Self::Books,
+        Self::SoldOut,
         Self::Tax,
         Self::Payment,
         Self::Invoice,
@@ -110,6 +113,7 @@ impl SetupStep {
             Self::Country => "country",
             Self::Samples => "samples",
             Self::Books => "books",
+            Self::SoldOut => "sold-out",
             Self::Tax => "tax",
             Self::Payment => "payment",
             Self::Invoice => "invoice",
@@ -133,6 +137,7 @@ impl SetupStep {
             Self::Country => "/desk/settings/shop#country",
             Self::Samples => "/desk/books/samples",
             Self::Books => "/desk/imports",
+            Self::SoldOut => "/desk/settings/suppliers",
             Self::Tax => "/desk/settings/tax",
             Self::Payment => "/desk/settings/payment",
             Self::Invoice => "/desk/settings/payment#invoice_for",
@@ -157,6 +162,7 @@ impl SetupStep {
             Self::Country => texts.country(),
             Self::Samples => texts.samples(),
             Self::Books => texts.books(),
+            Self::SoldOut => texts.sold_out(),
             Self::Tax => texts.tax(),
             Self::Payment => texts.payment(),
             Self::Invoice => texts.invoice(),
@@ -182,6 +188,7 @@ impl SetupStep {
             Self::Country => has(&[Setting::Country, Setting::TimeZone]),
             Self::Samples => titles.is_some_and(|titles| titles.samples == 0),
             Self::Books => titles.is_some_and(|titles| titles.all > titles.samples),
+            Self::SoldOut => settings.offers_sold_out(),
             // A shop need not deliver.
             Self::Tax => has(&[Setting::Vat, Setting::TaxNumber]),
             Self::Payment => !settings.lacks_bank_details() && !settings.is_payment_test(),

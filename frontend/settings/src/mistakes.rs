@@ -26,7 +26,11 @@ impl ShopSettings {
         let mistakes = self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts));
         let mistakes = mistakes.chain(self.payment_mistakes(texts)).chain(self.key_mistakes(currency, texts));
         let mistakes = mistakes.chain(self.kind_mistakes(texts)).chain(self.reminder_mistake(texts));
-        mistakes.chain(self.return_mistake(texts)).chain(self.url_mistake(texts)).collect()
+        mistakes
+            .chain(self.return_mistake(texts))
+            .chain(self.url_mistake(texts))
+            .chain(self.supplier_mistake(texts))
+            .collect()
     }
 
     /// Returns the mistakes that have to do with the changed settings.
@@ -51,6 +55,12 @@ impl ShopSettings {
         self.texts.iter().filter_map(move |(&setting, text)| {
             Some(SettingError { setting, message: setting.kind().mistake(text, texts)? })
         })
+    }
+
+    fn supplier_mistake(&self, texts: Texts) -> Option<SettingError> {
+        let message = || texts.desk_supply().needs_supplier().into();
+        (self.offers_sold_out() && self.suppliers().is_empty())
+            .then(|| SettingError { setting: Setting::OffersSoldOut, message: message() })
     }
 
     fn url_mistake(&self, texts: Texts) -> Option<SettingError> {

@@ -8,6 +8,7 @@ use domain::customer::{Customer, CustomerId, Handover, Payment, PersonalText, Te
 use domain::delay::LaterOrder;
 use domain::discount::SoldDiscount;
 use domain::draw::Draw;
+use domain::follow_up::DEFAULT_CUSTOMER_WEEKS;
 use domain::follow_up::FollowUp;
 use domain::sale::{Basket, Line, QuoteLine, SoldLine};
 use domain::tax::Taxes;
@@ -121,6 +122,7 @@ impl ShopSettings {
             mails_shop: self.mails_the_shop(),
             reminder_days: self.reminder_days().filter(|_| is_collected),
             lapse_days: self.lapse_days().filter(|_| is_collected),
+            customer_weeks: Some(self.customer_weeks()).filter(|weeks| *weeks != DEFAULT_CUSTOMER_WEEKS),
         }
     }
 }
@@ -218,7 +220,7 @@ impl Recipient {
     /// The same customer, who buys a gift card. It has no tax, and nothing to collect.
     #[must_use]
     pub fn for_gift_card(self) -> Self {
-        let follow_up = FollowUp { mails_shop: self.follow_up.mails_shop, ..FollowUp::default() };
+        let follow_up = FollowUp { reminder_days: None, lapse_days: None, ..self.follow_up };
         Self { buys_gift_card: true, taxes: Taxes::default(), follow_up, ..self }
     }
 

@@ -92,14 +92,14 @@ impl SettingsSection {
                 S::Prepayment,
             ],
             Self::Orders => &[S::CollectionDays, S::ReminderDays, S::LapseDays, S::ReturnDays],
-            Self::Suppliers => &[S::Suppliers],
+            Self::Suppliers => &[S::OffersSoldOut, S::Suppliers],
             Self::Books => &[S::IsbnLookup, S::SellersAddCopies],
             Self::Mail => &[S::Smtp, S::SmtpUser, S::SmtpPassword, S::Url, S::ShopMails, S::Language, S::Mails],
             Self::Legal => {
                 &[S::Imprint, S::Terms, S::Privacy, S::Shipping, S::Withdrawal, S::GuaranteeEnglish, S::GuaranteeGerman]
             }
             Self::Strangers => &[S::OpenPurchases, S::UnpaidCopies],
-            Self::Retention => &[S::RetentionYears],
+            Self::Retention => &[S::CustomerWeeks, S::RetentionYears],
             Self::FixedPrices => &[S::FixedPrices],
         }
     }

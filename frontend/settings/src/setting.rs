@@ -5,6 +5,7 @@ use crate::kind::{self, Kind, LINE, PARAGRAPH, TABLE};
 use crate::returns::STATUTORY_DAYS;
 use crate::{EVERYONE, ShopSettings, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN, typed};
 use domain::billing::DEFAULT_RETENTION_YEARS;
+use domain::follow_up::DEFAULT_CUSTOMER_WEEKS;
 use text::Texts;
 
 /// Declares [`Setting`] from entries of the form `Variant: "stored name", Kind => getter, area.label, area.hint;`.
@@ -158,6 +159,8 @@ settings! {
         used_books.sellers_add_copies, used_books.sellers_add_copies_hint;
     /// A supplier on each line: `name; e-mail; cut-off; working days`.
     Suppliers: "suppliers", Table, desk_supply.suppliers;
+    /// Whether customers can order any new book with an ISBN from the main supplier.
+    OffersSoldOut: "offers_sold_out", Tick => offers_sold_out, desk_supply.offers_sold_out, desk_supply.offers_sold_out_hint;
     /// What the shop remembers about suppliers; see [`supplier_records`](crate::supplier_records).
     SupplierNames: "supplier_names", Internal(TABLE), desk_supply.suppliers;
     SupplierLayouts: "supplier_layouts", Internal(TABLE), desk_supply.suppliers;
@@ -170,6 +173,9 @@ settings! {
     /// The days from the date of an invoice to its due date.
     PaymentDays: "payment_days", Period(14, 0..=180) => payment_days,
         desk_documents.payment_days, desk_documents.payment_days_hint(default_text);
+    /// The weeks for which a completed order keeps its customer.
+    CustomerWeeks: "customer_weeks", Period(DEFAULT_CUSTOMER_WEEKS, 4..=255) => customer_weeks,
+        desk_documents.customer_weeks, desk_documents.customer_weeks_hint(default_text);
     /// The years for which an invoice keeps the customer's address.
     RetentionYears: "retention_years", Period(DEFAULT_RETENTION_YEARS, 1..=30) => retention_years,
         desk_documents.retention_years, desk_documents.retention_years_hint(default_text);

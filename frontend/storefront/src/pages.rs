@@ -42,6 +42,7 @@ mod order_list;
 mod order_lookup;
 mod orders;
 mod own_page;
+mod page_search;
 mod password;
 mod picks;
 mod price;

@@ -20,6 +20,9 @@ use std::fmt;
 use std::sync::Arc;
 use text::{ENGLISH, Language, Link, Texts};
 
+/// The query of a page to which a link with a discount code has led.
+pub const CODE_SAVED: &str = "code-saved";
+
 /// Content that all pages share, such as the header.
 #[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
 pub struct Frame {
@@ -35,6 +38,8 @@ pub struct Frame {
     pub has_topics: bool,
     /// Whether the menu leads to the books on sale.
     pub has_promotion: bool,
+    /// Whether a link with a discount code has led here.
+    pub has_saved_code: bool,
     /// The title of the browser window.
     pub title: String,
     /// The text in the search box.
@@ -71,8 +76,18 @@ impl Frame {
         let has_topics = !services.is_some_and(|shop| shop.books.browse.has_no_topics());
         let has_promotion = services.is_some_and(|shop| shop.books.browse.has_promotion());
         let site = services.map(|shop| shop.pages.current()).unwrap_or_default();
+        let has_saved_code = request.query_string() == CODE_SAVED;
         let title = format!("{what} · {}", shop.name());
-        Self { texts: visitor::texts(request), here, shop, site, has_topics, has_promotion, ..Self::new(title) }
+        Self {
+            texts: visitor::texts(request),
+            here,
+            shop,
+            site,
+            has_topics,
+            has_promotion,
+            has_saved_code,
+            ..Self::new(title)
+        }
     }
 
     /// Returns the frame of a page that is only in English, with this window title.
@@ -84,6 +99,7 @@ impl Frame {
             here: String::new(),
             has_topics: true,
             has_promotion: false,
+            has_saved_code: false,
             title: title.into(),
             query: String::new(),
             listed: true,

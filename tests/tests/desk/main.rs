@@ -36,6 +36,7 @@ mod real_catalogues;
 mod reports;
 mod series_and_formats;
 mod settings;
+mod sold_out_books;
 mod special_orders;
 mod steps;
 mod strangers;

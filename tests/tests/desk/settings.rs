@@ -68,10 +68,10 @@ async fn the_checklist_follows_the_shop_and_can_be_skipped_and_hidden() {
         steps.collect::<Vec<_>>().join(" ")
     };
     let is_on_today = async || service.desk.opens("/desk/today").await.text.contains("Set up your shop");
-    service.shows("/desk/today", "4 of 17 done").await;
+    service.shows("/desk/today", "4 of 18 done").await;
     assert_eq!(
         open_steps().await,
-        "country samples books invoice outside-mail legal delivery-time register guarantee manufacturer logo purchases backups"
+        "country samples books sold-out invoice outside-mail legal delivery-time register guarantee manufacturer logo purchases backups"
     );
 
     service
@@ -88,6 +88,7 @@ async fn the_checklist_follows_the_shop_and_can_be_skipped_and_hidden() {
         "guarantee",
         "manufacturer",
         "samples",
+        "sold-out",
         "hidden",
     ] {
         service.submits(CHECKLIST, &[("set", mark)]).await;

@@ -19,7 +19,7 @@ fn packed() -> Order {
     order.advances[0].to = Fulfilment::Packed;
     let terms = order.terms.as_mut().expect("terms");
     terms.handover = Handover::Collection;
-    terms.follow_up = FollowUp { mails_shop: false, reminder_days: Some(3), lapse_days: Some(7) };
+    terms.follow_up = FollowUp { mails_shop: false, reminder_days: Some(3), lapse_days: Some(7), customer_weeks: None };
     order
 }
 

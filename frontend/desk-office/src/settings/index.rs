@@ -131,10 +131,17 @@ fn state(settings: &ShopSettings, texts: Texts, section: SettingsSection) -> Str
             settings.own_return_policy().days,
         ),
         SettingsSection::Tax => tax(settings, texts),
-        SettingsSection::Suppliers => names(texts, settings.suppliers().iter().map(|supplier| supplier.name.clone())),
+        SettingsSection::Suppliers => {
+            let names = names(texts, settings.suppliers().iter().map(|supplier| supplier.name.clone()));
+            if settings.offers_sold_out() {
+                format!("{names} · {}", texts.desk_supply().sold_out_is_offered())
+            } else {
+                names
+            }
+        }
         SettingsSection::Books => either(settings.looks_up_isbns(), words.looks_up(), words.looks_nothing_up()),
         SettingsSection::Strangers => either(settings.has_open_purchases(), words.for_everyone(), words.with_token()),
-        SettingsSection::Retention => words.addresses_stay(settings.retention_years().into()),
+        SettingsSection::Retention => words.data_stay(settings.retention_years().into(), settings.customer_weeks()),
         SettingsSection::FixedPrices => cap_label(settings.discount_cap().0, texts),
     }
 }

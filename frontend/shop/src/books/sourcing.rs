@@ -75,9 +75,11 @@ impl Sourcing {
     pub fn source<'a>(&self, book: &ItemState, settings: &'a ShopSettings) -> Option<Source<'a>> {
         let listed = |supplier: &Supplier| {
             let answer = self.list(supplier)?.availability(book.isbn.value?)?;
-            (answer == Availability::Discontinued || !self.is_list_outdated(supplier)).then_some(answer)
+            let is_lasting = [Availability::Discontinued, Availability::NEVER_ORDERABLE].contains(&answer);
+            (is_lasting || !self.is_list_outdated(supplier)).then_some(answer)
         };
-        Source::new(book, settings.suppliers(), listed, settings.today())
+        let usual = settings.suppliers().first().filter(|_| settings.offers_sold_out());
+        Source::new(book, settings.suppliers(), usual, listed, settings.today())
     }
 
     /// What customers can order themselves: in a shop without suppliers, only copies that staff have entered.

@@ -31,7 +31,7 @@ use shop::orders::totals::TotalsRow;
 use shop::{ObjectsError, Shop};
 use text::{Texts, countries};
 use web::failure::{PageRefusal, PageResult, Retry, RetrySafety};
-use web::page::{Frame, parse_book_id, private_page, see_other, title_of};
+use web::page::{CODE_SAVED, Frame, parse_book_id, private_page, see_other, title_of};
 use web::visitor;
 
 pub(super) use toast::is_toast_request;
@@ -381,8 +381,14 @@ async fn render_page(
     let words = CartWords::from_cart(shop, texts, cart, &[], true).await;
     let joined = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
     let merged = words.describe_merge(texts, cart, joined);
+    let is_link = entry.is_none() && request.query_string().split('&').any(|pair| pair.starts_with("code="));
     let entry = entry.unwrap_or_else(|| parse_pairs(request.query_string().as_bytes()).unwrap_or_default());
     let (codes, code) = CartCodes::check(shop, request, entry, cart, &session.seen).await;
+    // The reader of a newsletter wants to see books, not an empty basket. A refusal has to be read here.
+    let has_nothing_to_show = is_link && cart.lines.is_empty() && codes.is_only_a_valid_code();
+    if let Some(href) = code.as_ref().filter(|_| has_nothing_to_show).and_then(|code| code.books_href(shop)) {
+        return discount::remember(request, code.as_ref(), see_other(&format!("{href}?{CODE_SAVED}")));
+    }
     let goods_cents = CartSnapshot::from(cart).total.unwrap_or_default();
     let goods_cents = goods_cents.saturating_sub(code.as_ref().map_or(0, EnteredCode::cents));
     let discount_rows = code.as_ref().and_then(|code| code.row(texts, &shop.currency)).map(|row| {

@@ -133,6 +133,18 @@ impl EnteredCode {
         sentences.join(" ")
     }
 
+    /// Returns the page with the books that a valid code is for.
+    pub(super) fn books_href(&self, shop: &Shop) -> Option<String> {
+        let site = shop.pages.current();
+        Some(match &self.discount.as_ref()?.scope {
+            Scope::Everything => "/".into(),
+            Scope::Topic(topic) => super::topic_href(topic),
+            Scope::Page(id) => {
+                site.public().find(|page| page.id.to_string() == *id).map_or("/".into(), own_pages::Page::href)
+            }
+        })
+    }
+
     /// Whether it may apply later, with other books or on another day.
     pub(super) fn is_worth_keeping(&self) -> bool {
         self.name.parse::<CodeName>().is_ok() && !matches!(self.result, Err(CodeError::Unknown | CodeError::Expired(_)))

@@ -3,7 +3,7 @@
 use super::book_request::RequestForm;
 use super::form::Visit;
 use super::listing::{Chosen, Listing, ListingPage};
-use super::{author_href, series_href};
+use super::{author_href, page_search, series_href};
 use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -32,6 +32,8 @@ struct FindPage {
     meant: Option<Link>,
     /// The page of the series or the author that the search names.
     named: Option<Link>,
+    /// The pages of the shop whose titles match.
+    pages: Vec<Link>,
     /// Whether the books match only some of the words.
     partial: bool,
     unknown: Vec<String>,
@@ -58,11 +60,13 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> PageResult {
         listing: Listing::default(),
         meant: None,
         named: None,
+        pages: Vec::new(),
         partial: false,
         unknown: Vec::new(),
         request_form: None,
     };
     if found.has_query {
+        found.pages = page_search::find(&found.frame, &shop.pages.current(), query);
         let results = shop.books.browse.search(chosen.to_request()?, &visit.session.seen).await?.value;
         let titles = shop.books.browse.found_titles(&results, &visit.session.seen).await;
         found.listing = Listing::new(&shop, &found.frame, &chosen, &results, &titles);

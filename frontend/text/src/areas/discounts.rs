@@ -71,5 +71,8 @@ texts! {
         only_at_home(country):
             en "This code gives free delivery to one country only: {country}.",
             de "Mit diesem Code ist der Versand nur in ein Land kostenlos: {country}.";
+        code_saved:
+            en "We’ve saved your discount code. You’ll see it in your basket.",
+            de "Wir haben Ihren Rabattcode gespeichert. Sie sehen ihn im Warenkorb.";
     }
 }

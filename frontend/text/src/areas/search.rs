@@ -93,5 +93,6 @@ texts! {
         incomplete_email:
             en "Enter your full email address, such as ann@example.org.",
             de "Geben Sie Ihre vollständige E-Mail-Adresse ein, etwa anna@example.org.";
+        from_our_pages: en "From our pages:", de "Auf unseren Seiten:";
     }
 }

@@ -616,6 +616,7 @@ translation! {
         free_delivery_over(minimum): "free shipping on each order of {minimum} or more";
         needs_delivery: "This code gives free shipping. Choose “Ship to an address” to use it.";
         only_at_home(country): "This code gives free shipping to one country only: {country}.";
+        code_saved: "We’ve saved your discount code. You’ll see it in your cart.";
     }
     documents {
         credit_note: "Credit memo";

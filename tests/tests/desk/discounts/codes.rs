@@ -251,3 +251,17 @@ async fn the_uses_of_a_code_follow_the_code_and_not_its_name() {
     save_code(&service, "SUMMER", "percent", "10", &[once, ("shown", &shown)]).await;
     orders(409, "SUMMER").await;
 }
+
+#[tokio::test]
+async fn a_link_with_a_code_opens_its_books_unless_it_is_refused() {
+    let service = start(&[FREE_PRICES]).await;
+    save_code(&service, "ALL", "percent", "15", &[]).await;
+    save_code(&service, "GIFTS", "percent", "10", &[("scope", "topic:gifts")]).await;
+    let customer = service.shop.customer();
+    for (code, page) in [("ALL", "/?code-saved"), ("gifts&utm_source=news", "/topics/gifts?code-saved")] {
+        assert_eq!(customer.opens(&format!("/cart?code={code}")).await.has_status(303).header("location"), page);
+        customer.opens(page).await.has_status(200).has_text(&["We’ve saved your discount code."]);
+    }
+    customer.opens("/cart").await.has_text(&["We’ve saved the code GIFTS"]);
+    customer.opens("/cart?code=NONE").await.has_status(200).has_text(&["We can’t find this code"]);
+}

@@ -83,7 +83,7 @@ fn supply(list: &SupplierList, title: usize, entered_day: Option<Date>) -> Suppl
     let suppliers = [Supplier { name: "A".into(), working_days: 1, ..Supplier::default() }];
     let mut book = ItemState::unknown(ItemId(1));
     book.expected.value = entered_day;
-    let source = Source::new(&book, &suppliers, |_| list.availability(isbn(title)), TODAY);
+    let source = Source::new(&book, &suppliers, None, |_| list.availability(isbn(title)), TODAY);
     Supply::new(&book, source, &Zone::UTC.local_time(Zone::UTC.start_ms(TODAY)))
 }
 

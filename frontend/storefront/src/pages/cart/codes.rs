@@ -70,6 +70,10 @@ impl CartCodes {
         (codes, code)
     }
 
+    pub(super) fn is_only_a_valid_code(&self) -> bool {
+        matches!(self.answers.as_slice(), [answer] if !answer.is_refusal)
+    }
+
     async fn add_card(&mut self, shop: &Shop, request: &HttpRequest, typed: &str) {
         let texts = visitor::texts(request);
         let words = texts.gift_cards();

@@ -125,5 +125,8 @@ texts! {
         manufacturer:
             en ("Add publishers’ addresses", "Each book’s page must show its manufacturer."),
             de ("Anschriften der Verlage eintragen", "Bei jedem Buch muss der Hersteller angegeben sein.");
+        sold_out:
+            en ("Let customers order sold-out books", "Name your main supplier, and the website offers new books that you don’t have in stock."),
+            de ("Ausverkaufte Bücher bestellbar machen", "Tragen Sie Ihren Hauptlieferanten ein. Der Shop bietet dann auch neue Bücher an, die nicht vorrätig sind.");
     }
 }

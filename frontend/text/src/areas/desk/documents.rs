@@ -47,5 +47,9 @@ texts! {
         needs_name:
             en "Invoices and credit notes are on hold until the shop’s name is entered in the settings. They’ll then be issued automatically.",
             de "Rechnungen und Korrekturen sind zurückgestellt, bis der Name des Ladens in den Einstellungen steht. Dann werden sie automatisch ausgestellt.";
+        customer_weeks: en "Weeks to keep customers’ details", de "Aufbewahrung von Kundendaten in Wochen";
+        customer_weeks_hint(weeks):
+            en "Counted from when an order is completed. Until then, you can find it by the customer’s name. If you leave this empty, they’re kept for {weeks} weeks; 52 weeks are a year. Changes apply to new orders only. State the period in your privacy policy.",
+            de "Gezählt ab dem Abschluss einer Bestellung. So lange finden Sie sie über den Namen. Bleibt das Feld leer, gelten {weeks} Wochen; 52 Wochen sind ein Jahr. Eine Änderung gilt nur für neue Bestellungen. Nennen Sie die Frist in Ihrer Datenschutzerklärung.";
     }
 }

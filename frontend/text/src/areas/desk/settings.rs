@@ -250,8 +250,8 @@ texts! {
             de { One: "{count} Satz, in den Preisen enthalten", Other: "{count} Sätze, in den Preisen enthalten" };
         looks_up: en "Details of new ISBNs are filled in from libraries", de "Angaben zu neuen ISBNs kommen aus Bibliotheken";
         looks_nothing_up: en "You type the details of new ISBNs yourself", de "Angaben zu neuen ISBNs tragen Sie selbst ein";
-        addresses_stay(years):
-            en { One: "Addresses stay on invoices for {years} year", Other: "Addresses stay on invoices for {years} years" },
-            de { One: "Anschriften bleiben {years} Jahr auf Rechnungen", Other: "Anschriften bleiben {years} Jahre auf Rechnungen" };
+        data_stay(years, weeks):
+            en { One: "{weeks} weeks on orders, and {years} year on invoices", Other: "{weeks} weeks on orders, and {years} years on invoices" },
+            de { One: "{weeks} Wochen in Bestellungen, {years} Jahr auf Rechnungen", Other: "{weeks} Wochen in Bestellungen, {years} Jahre auf Rechnungen" };
     }
 }
