@@ -5,7 +5,7 @@ use tests::gift_cards::GiftCard;
 use tests::service::Service;
 use tests::settings::SETTINGS;
 use tests::special_orders::{BADGER, COMMA, LEDGER, SUPPLIERS};
-use tests::{assert_has, assert_lacks, plain_text};
+use tests::{assert_has, assert_lacks};
 
 #[tokio::test]
 async fn only_new_books_with_an_isbn_become_orderable() {
@@ -22,8 +22,8 @@ async fn only_new_books_with_an_isbn_become_orderable() {
     let orderable = async || {
         let mut ids = Vec::new();
         for id in 1..=6 {
-            let page = plain_text(&service.shop.customer().opens(&format!("/books/{id}")).await.has_status(200).text);
-            ids.extend(page.contains("Available to order").then_some(id));
+            let book = service.shop.customer().get(&format!("/api/v1/books/{id}")).await.has_status(200).json();
+            ids.extend((book["supply"]["state"] == "orderable").then_some(id));
         }
         ids
     };
@@ -33,6 +33,7 @@ async fn only_new_books_with_an_isbn_become_orderable() {
     assert_eq!(orderable().await, [0; 0]);
     service.submits(SETTINGS, &[tick]).await;
     assert_eq!(orderable().await, [1]);
+    service.shop.customer().opens("/books/1").await.has_text(&["Available to order"]);
 }
 
 #[tokio::test]

@@ -37,7 +37,7 @@ async fn nothing_is_spent_twice(builder: Builder) {
     save_code(&service, "ONCE", "amount", "5", &[("max_uses", "1")]).await;
     let (card, rich) = (GiftCard::issue(shop, 5000).await, GiftCard::issue(shop, 500_000).await);
     for frontend in ["frontend", "frontendB"] {
-        shop.customer_at(frontend).wait_for_text("/cart?code=once", &["saved the code ONCE"]).await;
+        until_status(303, async || shop.customer_at(frontend).opens("/cart?code=once").await).await;
     }
 
     // A late customer may see the last 10.00, and pay the rest in another way.

@@ -106,7 +106,7 @@ impl CustomerCard {
                 })
             }
             None if order.is_counter_sale() => Err(match order.till_receipt() {
-                Some(number) => format!("{} {}", words.sold_at_counter(), texts.desk_lists().till_receipt(number)),
+                Some(number) => format!("{} · {}", words.sold_at_counter(), texts.desk_lists().till_receipt(number)),
                 None => words.sold_at_counter().into(),
             }),
             None if order.terms.is_none() => Err(words.anonymous(order.number.short())),

@@ -128,7 +128,7 @@ async fn a_visitor_can_try_only_ten_codes_at_once() {
         guess("203.0.113.7", &format!("GUESS{nth}")).await.has_text(&["We can’t find this code"]);
     }
     guess("203.0.113.7", "REAL").await.has_text(&["You’ve tried too many codes"]);
-    guess("203.0.113.8", "REAL").await.has_text(&["We’ve saved the code REAL"]);
+    assert_eq!(guess("203.0.113.8", "REAL").await.has_status(303).header("location"), "/?code-saved");
 }
 
 #[tokio::test]
