@@ -233,7 +233,7 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
     let has_late_tracking = order.tracking_changes().last().is_some_and(|last| last.is_late && last.tracking.is_some());
     let has_all_books = state == Fulfilment::Placed && !order.has_lost_copies();
-    // The first mail of the new order says all, unless money goes back.
+    // The new order's first mail explains the replacement. The old order needs a mail only if money goes back.
     let is_replaced =
         order.is_wholly_replaced() && order.paid_cents() == 0 && order.mail_outcome(Mail::Cancelled).is_none();
     let of_steps = [

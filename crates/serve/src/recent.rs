@@ -1,6 +1,7 @@
 //! Counts what has happened in each of the last seconds, for the desk's **System** page.
 //!
-//! Whoever counts an event puts it into the slot of the current second. No task takes samples, so an idle shop does no work for this.
+//! Each event is counted in the slot of the current second, by the code that handles it. No task takes samples, so an idle shop does no
+//! work for this.
 
 use crate::clock;
 use std::sync::atomic::{AtomicU64, Ordering};

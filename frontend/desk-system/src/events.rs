@@ -57,7 +57,7 @@ pub(crate) struct Event {
     pub(crate) kind: EventKind,
 }
 
-/// What the frontend knows of a replica now.
+/// The state of a replica, as the frontend sees it now.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sighting {
     pub(crate) replica: String,
@@ -68,7 +68,7 @@ pub(crate) struct Sighting {
     pub(crate) repairs: u64,
 }
 
-/// What is remembered of a replica that has been ready.
+/// The last known state of a replica that has been ready.
 #[derive(Debug, Default)]
 struct History {
     is_away: bool,

@@ -85,7 +85,7 @@ impl OverviewQuery {
 
 impl Overview {
     async fn load(system: &System, desk: &Desk, book: Option<ItemId>) -> Self {
-        // The probes of an idle frontend are too slow for a page that somebody watches.
+        // The probes of an idle frontend are too slow for a page that updates every second.
         serve::idle::wake();
         let (texts, operations) = (desk.texts, desk.operations());
         let events = system.look_for_events();

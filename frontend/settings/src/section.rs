@@ -22,7 +22,7 @@ pub enum SettingsSection {
     FixedPrices,
 }
 
-/// The settings of **Appearance**, which lays them out itself.
+/// The settings on the page **Appearance**, which has its own layout.
 const APPEARANCE: [Setting; 7] = [
     Setting::Accent,
     Setting::Headline,

@@ -111,7 +111,7 @@ async fn a_demo_keeps_selling_while_its_page_stops_and_kills_replicas(engine: En
     let driver = Driver::new(engine);
     let browser = driver.browser().await;
     browser.opens(&format!("{}x", link.trim())).await;
-    assert!(browser.address().await.ends_with("/desk/sign-in"), "a wrong token signs in nobody");
+    assert!(browser.address().await.ends_with("/desk/sign-in"), "a wrong token leads to the sign-in page");
     browser.opens(link.trim()).await;
 
     // The page replaces its buttons each second, so they are found and pressed in one step.

@@ -42,7 +42,7 @@ impl Condition {
     }
 }
 
-/// What decides the sentence.
+/// The facts that decide the sentence.
 pub(super) struct ShopState {
     pub(super) replicas: Vec<(ReplicaName, Condition)>,
     /// Whether a catalog that is up can't reach the copies of another one.
@@ -56,7 +56,7 @@ pub(super) struct ShopState {
 pub(super) struct Summary {
     pub(super) tone: &'static str,
     pub(super) sentence: &'static str,
-    /// What is the matter with each replica that is not up.
+    /// A sentence about each replica that is not up.
     pub(super) details: String,
 }
 

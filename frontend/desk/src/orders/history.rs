@@ -96,7 +96,7 @@ impl History<'_> {
             let entry = self.entry(step.at_ms, self.describe_waiting(waiting)?, []);
             return Some(Entry { is_step: step.release().is_some(), ..entry });
         }
-        // Nobody has packed these, and the steps of a till's sale have the time of its import.
+        // Staff pack neither a gift card nor a till's sale. The steps of such a sale only have the time of its import.
         if (order.buys_gift_card() || order.is_till_sale()) && step.to != Fulfilment::Cancelled {
             return None;
         }

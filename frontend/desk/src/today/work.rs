@@ -84,7 +84,7 @@ impl Work {
         let queue =
             if has_waiting_orders { desk.shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
         let supply = supply_lists(desk, &queue).await;
-        // Waiting is nothing to do, so it has a line only if no other one says what to do for these orders.
+        // Staff can do nothing about orders that only wait, so they get a line only if no other line is about them.
         let has_other_line =
             !supply.is_empty() || [ToDo::PutAside, ToDo::LongWait, ToDo::Consent].into_iter().any(has_orders);
         let waits = has_waiting_orders && !has_other_line;

@@ -230,7 +230,7 @@ texts! {
             en { One: "{count} administrator", Other: "{count} administrators" },
             de { One: "{count} mit Verwaltungsrechten", Other: "{count} mit Verwaltungsrechten" };
         sellers(count): en { One: "{count} seller", Other: "{count} sellers" }, de { One: "{count} im Verkauf", Other: "{count} im Verkauf" };
-        no_mail_server: en "Not set up, so nobody gets emails", de "Nicht eingerichtet, niemand erhält E-Mails";
+        no_mail_server: en "Not set up, so the shop sends no emails", de "Nicht eingerichtet, der Shop sendet keine E-Mails";
         mails_both: en "Customers get emails, and you get one for each order", de "E-Mails an die Kundschaft, und an Sie bei jeder Bestellung";
         mails_customers: en "Customers get emails about their orders", de "Die Kundschaft erhält E-Mails zu ihren Bestellungen";
         last_backup(time): en "Last backup: {time}", de "Letzte Sicherung: {time}";
