@@ -29,6 +29,7 @@ use wire::change::ChangeQuery;
 use wire::count::ShelfStock;
 use wire::currency::ShopCurrency;
 use wire::item::{BookListPage, BookListRequest};
+use wire::promotion::PromotionChange;
 
 pub(crate) use offline::OfflineData;
 pub use tables::KIND;
@@ -360,6 +361,15 @@ impl Store {
     /// The changes of a book's price and sale since this time, the latest first.
     pub(crate) async fn price_changes(&self, item: ItemId, since_ms: u64) -> Result<Vec<PriceChange>, ReadError> {
         self.0.read(move |data| changes::price_changes(data, item, since_ms)).await
+    }
+
+    /// The changes that undo a bulk sale for these books.
+    pub(crate) async fn promotions_before(
+        &self,
+        items: Vec<ItemId>,
+        bulk: u64,
+    ) -> Result<Vec<PromotionChange>, ReadError> {
+        self.0.read(move |data| changes::promotions_before(data, &items, bulk)).await
     }
 
     /// The time of each book's last count, if that was since `since_ms`.

@@ -78,7 +78,7 @@ try {
   await pressed(page, 'main .primary');
 
   await page.goto(page.url().replace('/desk', ''));
-  await pressed(page, '#buy button');
+  await pressed(page, '#buy .now');
   await fillForm(page, CUSTOMER);
   await pressed(page, '#order');
 

@@ -58,9 +58,9 @@ async function dressWindow(page, shop) {
 export async function prepared(browser, shop) {
   const page = await browser.newPage();
   await opened(page, `${shop}/`);
-  const topic = await page.$eval('.drawers a', (link) => link.getAttribute('href'));
+  const topic = await page.$eval('.tiles a', (link) => link.getAttribute('href'));
   await opened(page, `${shop}/books/1`);
-  await pressed(page, '.buy .button:not(.quiet)');
+  await pressed(page, '.buy .now');
   await page.type('#name', 'Ada');
   await page.type('#email', 'ada@example.org');
   await pressed(page, '#order');
@@ -68,7 +68,7 @@ export async function prepared(browser, shop) {
   const order = new URL(page.url()).pathname;
   for (const book of [2, 3]) {
     await opened(page, `${shop}/books/${book}`);
-    await page.click('.buy .quiet');
+    await page.click('.buy [name=item]');
     // The book is added without leaving the page.
     await page.waitForSelector('.toast p');
   }

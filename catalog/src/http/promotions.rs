@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use stock::Fields;
 use stock::command::Command;
 use wire::item::MAX_BOOKS;
-use wire::promotion::{PriorPriceRequest, PromotionChange, PromotionRequest};
+use wire::promotion::{FormerPromotionRequest, PriorPriceRequest, PromotionChange, PromotionRequest};
 
 /// Returns the new states of the books. Unknown books are ignored.
 pub(super) async fn set(
@@ -19,14 +19,14 @@ pub(super) async fn set(
     app: Data<AppState>,
     request: input::Json<PromotionRequest>,
 ) -> Result<Json<Vec<ItemState>>, Refusal> {
-    let PromotionRequest { changes, by } = request.0;
+    let PromotionRequest { changes, by, bulk } = request.0;
     check_number(changes.len())?;
     for change in &changes {
         app.currency.check_price("price", change.promotion.map(|promotion| promotion.price))?;
     }
     // Another catalog may have changed one of the books a moment ago.
     app.seller.read_all_journals(true).await.map_err(Refusal)?;
-    let cause = Cause { by, way: ChangeKind::Edit };
+    let cause = Cause { by, way: bulk.map_or(ChangeKind::Edit, ChangeKind::BulkSale) };
     let write = |&PromotionChange { item, promotion, unfixed_price }| {
         let fields = Fields { sale: Some(promotion), unfixed_price, ..Fields::default() };
         app.peers.replica.execute(Command::Set { item, fields }.caused(cause.clone()))
@@ -65,6 +65,17 @@ pub(super) async fn prior_prices(
         prices.insert(book.id, prior_price(&book, &changes, start_ms, now_ms));
     }
     Ok(Json(prices))
+}
+
+pub(super) async fn former(
+    _: Insider,
+    app: Data<AppState>,
+    request: input::Json<FormerPromotionRequest>,
+) -> Result<Json<Vec<PromotionChange>>, Refusal> {
+    let FormerPromotionRequest { books, bulk } = request.0;
+    check_number(books.len())?;
+    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+    Ok(Json(app.store.promotions_before(books, bulk).await?))
 }
 
 fn check_number(books: usize) -> Result<(), Problem> {

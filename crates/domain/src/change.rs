@@ -73,6 +73,8 @@ pub enum ChangeKind {
     List(u32),
     /// All sample books were archived or brought back.
     Samples,
+    /// A sale was set, ended or undone for a category, a page or the whole shop. The id is about the time at which that began.
+    BulkSale(u64),
     /// A fulfilment step of an order.
     Order,
     Retirement,

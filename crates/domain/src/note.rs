@@ -59,6 +59,19 @@ pub enum Note {
     CodeSaved(String),
     #[error("Deleted the discount code {0}.")]
     CodeDeleted(String),
+    /// The name of the category or page, and the percentage.
+    #[error("Saved a sale of {1}% for: {0}.")]
+    BulkSaleSaved(String, u8),
+    #[error("Ended the sales for: {0}.")]
+    BulkSaleEnded(String),
+    #[error("Undid a change of the sales for: {0}.")]
+    BulkSaleUndone(String),
+    #[error("Downloaded the newsletter's list. Addresses: {0}.")]
+    SubscribersDownloaded(usize),
+    #[error("Removed an address from the newsletter's list.")]
+    SubscriberRemoved,
+    #[error("Put a removed address back on the newsletter's list.")]
+    SubscriberRestored,
     /// The end of the card's code, and its value.
     #[error("Issued the gift card ending in {0} for {1}.")]
     CardIssued(String, String),

@@ -23,6 +23,8 @@ use std::collections::BTreeSet;
 const DOCUMENT_WAIT_MS: u64 = 3_000;
 /// Time for which the first mail waits for an online payment. Most customers pay within it, and need no warning.
 pub const PAYMENT_WAIT_MS: u64 = 10 * MINUTE_MS;
+/// Time that a parcel may be on its way before the return period begins. The shop needs the customer's details until that has ended.
+const PARCEL_MS: u64 = 2 * WEEK_MS;
 /// The longest year, so that no address on an invoice is erased early.
 const YEAR_MS: u64 = 366 * DAY_MS;
 
@@ -432,9 +434,12 @@ pub fn is_open(order: &Order, task: Task) -> bool {
 }
 
 fn erasure(order: &Order) -> Option<(Task, u64)> {
-    let weeks = order.terms.as_ref()?.follow_up.customer_weeks.unwrap_or(DEFAULT_CUSTOMER_WEEKS);
+    let terms = order.terms.as_ref()?;
+    let chosen_ms = u64::from(terms.follow_up.customer_weeks.unwrap_or(DEFAULT_CUSTOMER_WEEKS)) * WEEK_MS;
+    let return_period_ms = u64::from(terms.return_days.unwrap_or(0)) * DAY_MS + PARCEL_MS;
+    let retention_ms = chosen_ms.max(return_period_ms);
     if !order.has_event(&EventKind::Erased) {
-        return is_completed(order).then(|| (Task::Erase, last_activity_ms(order) + u64::from(weeks) * WEEK_MS));
+        return is_completed(order).then(|| (Task::Erase, last_activity_ms(order) + retention_ms));
     }
     let end_ms = |(issued_ms, document): (u64, &Document)| {
         issued_ms + u64::from(document.retention_years.unwrap_or(DEFAULT_RETENTION_YEARS)) * YEAR_MS

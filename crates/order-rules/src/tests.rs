@@ -148,6 +148,8 @@ fn data_are_erased_after_the_payment() {
     assert_eq!(erasure(&order), Some((Task::Erase, 56)));
     order.terms.as_mut().expect("terms").follow_up.customer_weeks = Some(52);
     assert_eq!(erasure(&order), Some((Task::Erase, 364)));
+    order.terms.as_mut().expect("terms").return_days = Some(365);
+    assert_eq!(erasure(&order), Some((Task::Erase, 379)), "the customer can still return the books");
     assert!(record(&mut order, EventKind::Erased));
     assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, 7 * 366 * DAY_MS)], "the invoice has its own retention");
 }

@@ -45,6 +45,15 @@ impl PromotionDecision {
 }
 
 impl PromotionTerms {
+    /// Whether the book has a running or planned promotion with another price, or on other days.
+    pub fn differs_from_own(&self, book: &ItemState, now_ms: u64) -> bool {
+        let terms = |promotion: Promotion| {
+            (promotion.price, promotion.from_ms.filter(|from_ms| now_ms < *from_ms), promotion.until_ms)
+        };
+        let planned = self.decide(book, Money::default(), now_ms).promotion();
+        book.open_promotion(now_ms).is_some_and(|own| Some(terms(own)) != planned.map(terms))
+    }
+
     /// `prior` is the book's lowest price in the 30 days before the promotion.
     pub fn decide(&self, book: &ItemState, prior: Money, now_ms: u64) -> PromotionDecision {
         let lowest = self.rules.cap.lowest_price(book, self.unit);

@@ -60,8 +60,10 @@ impl ChangeRow {
             Op::Note { item, .. } => *item,
             op => op.items().first().copied(),
         };
-        let is_one_of_many =
-            matches!(provenance.cause.way, ChangeKind::Import | ChangeKind::List(_) | ChangeKind::Samples);
+        let is_one_of_many = matches!(
+            provenance.cause.way,
+            ChangeKind::Import | ChangeKind::List(_) | ChangeKind::Samples | ChangeKind::BulkSale(_)
+        );
         // A count that found no difference has changed nothing. Only its time is of use.
         let listed = !is_one_of_many && !matches!(op, Op::Mint { n: 0, .. }) || matches!(op, Op::Note { .. });
         Some(Self { place: ChangePlace { at_ms: provenance.at_ms, actor, seq }, item, listed })

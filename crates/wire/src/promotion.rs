@@ -31,4 +31,15 @@ pub struct PromotionRequest {
     /// At most [`MAX_BOOKS`](crate::item::MAX_BOOKS).
     pub changes: Vec<PromotionChange>,
     pub by: OperatorName,
+    /// The id of the [bulk sale](domain::ChangeKind::BulkSale) of which this is a part.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bulk: Option<u64>,
+}
+
+/// Asks for the promotions that books had before a bulk sale.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FormerPromotionRequest {
+    pub books: Vec<ItemId>,
+    pub bulk: u64,
 }

@@ -202,7 +202,7 @@ fn rows(change: &Change, dialect: Dialect, zone: &Zone) -> String {
 
 fn machine_way(way: ChangeKind) -> &'static str {
     match way {
-        ChangeKind::Edit => "edit",
+        ChangeKind::Edit | ChangeKind::BulkSale(_) => "edit",
         ChangeKind::StockTake => "stock-take",
         ChangeKind::Import | ChangeKind::List(_) => "import",
         ChangeKind::Samples => "samples",

@@ -3,6 +3,7 @@
 mod form;
 
 use crate::books::refusal;
+use crate::scope_form::scope_name;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
@@ -67,7 +68,7 @@ impl Row {
     fn new(desk: &Desk, code: &DiscountCode, uses: Option<u64>) -> Self {
         let texts = desk.texts;
         let (words, today) = (texts.desk_discounts(), desk.settings().today());
-        let mut conditions = form::scope_name(desk, &code.scope);
+        let mut conditions = scope_name(desk, &code.scope);
         if !code.minimum.is_zero() {
             let minimum = desk.money(code.minimum.cents().into());
             conditions = format!("{conditions} · {}: {minimum}", words.minimum());

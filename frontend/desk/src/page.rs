@@ -31,13 +31,14 @@ pub enum Section {
     GiftCards,
     Discounts,
     Pages,
+    Newsletter,
     Reports,
     Settings,
     System,
 }
 
 impl Section {
-    const ALL: [Self; 13] = [
+    const ALL: [Self; 14] = [
         Self::Today,
         Self::Orders,
         Self::PhoneOrder,
@@ -48,6 +49,7 @@ impl Section {
         Self::GiftCards,
         Self::Discounts,
         Self::Pages,
+        Self::Newsletter,
         Self::Reports,
         Self::Settings,
         Self::System,
@@ -64,13 +66,13 @@ impl Section {
             | Self::Books
             | Self::GiftCards
             | Self::Pages => true,
-            Self::Discounts | Self::Reports | Self::Settings | Self::System => false,
+            Self::Discounts | Self::Newsletter | Self::Reports | Self::Settings | Self::System => false,
         }
     }
 
     fn link(self, texts: Texts, current: Self) -> MenuLink {
         let (supply, pages, discounts) = (texts.desk_supply(), texts.desk_pages(), texts.desk_discounts());
-        let gift_cards = texts.gift_cards();
+        let (gift_cards, newsletter) = (texts.gift_cards(), texts.newsletter());
         let texts = texts.desk();
         let badge = |name, meaning| Some(MenuBadge { name, meaning });
         let (href, name, icon, badge) = match self {
@@ -86,6 +88,7 @@ impl Section {
             Self::GiftCards => (crate::gift_cards::PATH, gift_cards.title(), Icon::Gift, None),
             Self::Discounts => ("/desk/discounts", discounts.title(), Icon::Tag, None),
             Self::Pages => ("/desk/pages", pages.title(), Icon::Document, None),
+            Self::Newsletter => ("/desk/newsletter", newsletter.title(), Icon::Mail, None),
             Self::Reports => ("/desk/reports", texts.reports(), Icon::Chart, None),
             Self::Settings => ("/desk/settings", texts.settings(), Icon::Sliders, None),
             Self::System => ("/desk", texts.system(), Icon::Pulse, badge("system", texts.system_badge())),
@@ -132,7 +135,7 @@ pub struct DeskFrame {
     pub is_administrator: bool,
     /// Whether the operator may enter a used copy.
     pub may_add_copies: bool,
-    /// Whether the shop has cart replicas, which store its pages.
+    /// Whether the shop has cart replicas, which store its pages and the newsletter's list.
     pub has_pages: bool,
     /// How online payments are tried; `None` if they move real money, or are off.
     payment_trial: Option<PaymentTrial>,
@@ -204,7 +207,8 @@ impl DeskFrame {
     /// Returns the links to the sections that this operator may open.
     fn menu(&self) -> impl Iterator<Item = MenuLink> {
         let sections = Section::ALL.into_iter().filter(|section| self.is_administrator || section.is_for_sellers());
-        let sections = sections.filter(|section| self.has_pages || *section != Section::Pages);
+        let sections =
+            sections.filter(|section| self.has_pages || !matches!(section, Section::Pages | Section::Newsletter));
         sections.map(|section| section.link(self.texts, self.section))
     }
 }

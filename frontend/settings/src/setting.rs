@@ -150,6 +150,8 @@ settings! {
     HasGiftCards: "has_gift_cards", Internal(LINE), gift_cards.title;
     /// The amounts of the gift cards that are sold online, in cents.
     GiftCardAmounts: "gift_card_amounts", Internal(LINE), desk_gift_cards.amounts;
+    /// Not empty while customers can sign up for the newsletter.
+    Newsletter: "newsletter", Internal(LINE), newsletter.title;
     /// Whether the shop gets mails about its orders.
     ShopMails: "shop_mails", Tick => mails_the_shop, desk_settings.shop_mails, desk_settings.shop_mails_hint;
     /// Whether unknown ISBNs are sent to library catalogues.

@@ -5,6 +5,7 @@ mod book_request;
 mod layout;
 mod limits;
 mod mailer;
+mod newsletter;
 pub(crate) mod typed_text;
 
 pub(crate) use backoff::{Failure, Verdict};

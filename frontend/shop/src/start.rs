@@ -28,6 +28,7 @@ use crate::people::PeopleServices;
 use crate::people::accounts::Accounts;
 use crate::people::customers::Customers;
 use crate::people::staff_sessions::{SignOuts, StaffSessions};
+use crate::people::subscribers::Subscribers;
 use crate::stock::StockServices;
 use crate::stock::inventory::Inventory;
 use crate::stock::on_order::OnOrder;
@@ -182,7 +183,7 @@ impl Shop {
             gift_cards,
             stock: StockServices { inventory, on_order, purchasing, unrecognised: UnrecognisedBooks::new(store) },
             mailer,
-            people: people_services(store, secrets, readiness, sign_outs),
+            people: people_services(store, &settings, secrets, readiness, sign_outs),
             books: BookServices {
                 browse,
                 imports: Imports::new(Arc::clone(catalogs)),
@@ -223,10 +224,17 @@ impl Shop {
     }
 }
 
-fn people_services(store: &Store, secrets: &Secrets, readiness: &Readiness, sign_outs: SignOuts) -> PeopleServices {
+fn people_services(
+    store: &Store,
+    settings: &Arc<SettingsStore>,
+    secrets: &Secrets,
+    readiness: &Readiness,
+    sign_outs: SignOuts,
+) -> PeopleServices {
     PeopleServices {
         accounts: Accounts::new(store, secrets.names.expose()),
         staff: StaffSessions::new(secrets, readiness.clone(), sign_outs),
+        subscribers: Subscribers::new(store, settings, secrets.names.expose()),
         signer: Signer::new(secrets.signing.expose()),
         newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
     }

@@ -33,6 +33,7 @@ mod list;
 mod listing;
 mod lists;
 mod live;
+mod newsletter;
 mod obstacles;
 mod offline;
 mod old_address;
@@ -71,6 +72,8 @@ pub fn endpoints() -> Vec<Endpoint> {
     let others = vec![
         page_at("/offline").read(offline::offline),
         page_at("/language").read(language::back).post(language::choose).example("language=de&next=%2Fcart"),
+        page_at("/newsletter").read(newsletter::show).post(newsletter::sign_up).example("email=ada%40example.org"),
+        page_at("/newsletter/{code}").read(newsletter::show_question).post(newsletter::confirm).example(""),
         page_at("/about").read(about::about),
         page_at("/pages/{address}").read(own_page::show),
         page_at("/shop/{page}").read(legal::show),

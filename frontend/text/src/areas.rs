@@ -22,6 +22,7 @@ pub(crate) mod legal;
 pub(crate) mod lists;
 pub(crate) mod mail_errors;
 pub(crate) mod mails;
+pub(crate) mod newsletter;
 pub(crate) mod obstacles;
 pub(crate) mod offline;
 pub(crate) mod order_page;
@@ -131,7 +132,7 @@ areas! {
     desk_orders, desk_outcomes, desk_pages, desk_payments, desk_person, desk_plans, desk_reports, desk_scan,
     desk_settings, desk_stripe, desk_supply, desk_system, desk_overview, desk_till, desk_today, desk_waiting, desk_withdrawals, discounts,
     documents, duties,
-    failures, formats, gifts, invalid, layout, legal, lists, mail_errors, mails, obstacles, offline, order_page, orders, parcels,
+    failures, formats, gifts, invalid, layout, legal, lists, mail_errors, mails, newsletter, obstacles, offline, order_page, orders, parcels,
     payments, rates, returns, scripts, search, setup, shop_mails, status, supplier_lists, tax, used_books, waiting,
     withdrawal, zip_tax,
 }

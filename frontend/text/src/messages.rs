@@ -29,6 +29,7 @@ trait Wording: ToString {
 }
 
 impl Wording for String {}
+impl Wording for u8 {}
 impl Wording for u32 {}
 impl Wording for u64 {}
 impl Wording for usize {}

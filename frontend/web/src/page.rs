@@ -16,6 +16,7 @@ use settings::duties::WithdrawalWording;
 use settings::{Setting, ShopSettings};
 use shop::Shop;
 use shop::books::browse::Book;
+use shop::people::subscribers::Subscribers;
 use std::fmt;
 use std::sync::Arc;
 use text::{ENGLISH, Language, Link, Texts};
@@ -40,6 +41,8 @@ pub struct Frame {
     pub has_promotion: bool,
     /// Whether a link with a discount code has led here.
     pub has_saved_code: bool,
+    /// Whether the footer has the form for the newsletter.
+    pub has_newsletter_form: bool,
     /// The title of the browser window.
     pub title: String,
     /// The text in the search box.
@@ -81,6 +84,7 @@ impl Frame {
         Self {
             texts: visitor::texts(request),
             here,
+            has_newsletter_form: Subscribers::is_offered(&shop),
             shop,
             site,
             has_topics,
@@ -100,6 +104,7 @@ impl Frame {
             has_topics: true,
             has_promotion: false,
             has_saved_code: false,
+            has_newsletter_form: false,
             title: title.into(),
             query: String::new(),
             listed: true,
@@ -155,6 +160,14 @@ impl Frame {
             .map(|_| Link::new("/shop/guarantee", self.texts.duties().guarantee()));
         let link = |page: Setting| Link::new(format!("/shop/{}", page.name()), self.shop.page_title(page, self.texts));
         self.shop.pages().map(link).chain(guarantee)
+    }
+
+    /// Returns the link to the visitor's account, or to the sign-in for a guest.
+    pub fn account_link(&self) -> Link {
+        match self.member {
+            Some(false) => Link::new("/sign-in", self.texts.layout().sign_in()),
+            Some(true) | None => Link::new("/account", self.texts.layout().account()),
+        }
     }
 
     pub fn withdrawal(&self) -> WithdrawalWording {

@@ -76,7 +76,7 @@ const FILES: &[(&str, &str, &[u8])] = &[
     ("desk-scan.js", SCRIPT, include_bytes!("../../static/desk-scan.js")),
     ("desk-settings.js", SCRIPT, include_bytes!("../../static/desk-settings.js")),
     ("desk-label.js", SCRIPT, include_bytes!("../../static/desk-label.js")),
-    ("desk-till.js", SCRIPT, include_bytes!("../../static/desk-till.js")),
+    ("desk-steps.js", SCRIPT, include_bytes!("../../static/desk-steps.js")),
     ("book.js", SCRIPT, include_bytes!("../../static/book.js")),
     ("checkout.js", SCRIPT, include_bytes!("../../static/checkout.js")),
     ("toast.js", SCRIPT, include_bytes!("../../static/toast.js")),
@@ -92,7 +92,7 @@ const FILES: &[(&str, &str, &[u8])] = &[
 ];
 
 /// Order pages and lists are secret links, and robots must not buy.
-const ROBOTS: &str = "User-agent: *\nDisallow: /orders\nDisallow: /lists/\nDisallow: /cart\nDisallow: /checkout\nDisallow: /account\nDisallow: /buy\nDisallow: /internal/\nDisallow: /desk\n";
+const ROBOTS: &str = "User-agent: *\nDisallow: /orders\nDisallow: /lists/\nDisallow: /newsletter/\nDisallow: /cart\nDisallow: /checkout\nDisallow: /account\nDisallow: /buy\nDisallow: /internal/\nDisallow: /desk\n";
 
 /// A file, as the frontend serves it.
 struct File {
@@ -148,8 +148,8 @@ pub static DESK_SCAN_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("d
 pub static DESK_SETTINGS_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-settings.js"));
 /// The address of the script that fills in the picture of a label.
 pub static DESK_LABEL_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-label.js"));
-/// The address of the script for the import from a till.
-pub static DESK_TILL_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-till.js"));
+/// The address of the script that goes on with long work at the desk.
+pub static DESK_STEPS_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-steps.js"));
 /// The address of the script that updates the offer on a book's page.
 pub static BOOK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("book.js"));
 /// The address of the checkout's style sheet, which takes the place of the shop's.

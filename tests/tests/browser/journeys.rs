@@ -202,7 +202,7 @@ async fn late_buyer_sees_sold_out_without_javascript(engine: Engine) {
     let page = format!("{}/books/6", shop.url("frontend"));
     browser.opens(&page).await;
     browser.says("#offer .stock", "Last copy").await;
-    browser.clicks("form.buy button").await;
+    browser.clicks(".buy .now").await;
     fills_in(&browser).await;
     shop.customer_at("frontendB").buys(6, 1).await.expect("the checkout reserves nothing");
     browser.clicks("#order").await;

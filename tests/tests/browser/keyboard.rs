@@ -89,7 +89,7 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
     browser.sends(Key::Enter).await;
     follow_link(&browser, "#results a[href='/books/18']").await;
     browser.says("h1", "Moby-Dick; or, The Whale").await;
-    browser.walks_to(".buy .quiet").await;
+    browser.walks_to(".buy [name=item]").await;
     sends(&browser, way, Key::Enter).await;
     if way == Way::WithScript {
         follow_link(&browser, ".toast a").await;
@@ -229,7 +229,7 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
     assert_eq!(browser.texts("#lines .title").await.len(), 2, "the page says that it has saved a line that it lacks");
     goes_to_the_desk(&browser, &shop).await;
     browser.opens(&format!("{}/books/2", shop.url("frontend"))).await;
-    browser.walks_to(".buy .quiet").await;
+    browser.walks_to(".buy [name=item]").await;
     browser.presses(Key::Enter).await;
     browser.says(".top .count", "1 in your basket").await;
     let shop_pages =

@@ -24,13 +24,13 @@ async fn switch_to_german(browser: &Browser<'_>, shop: &Cluster, path: &str) {
 /// Switches to German, orders, fills the cart and makes a list. Returns the paths of all kinds of pages.
 async fn german_pages(browser: &Browser<'_>, shop: &Cluster) -> BTreeSet<String> {
     switch_to_german(browser, shop, "/books/1").await;
-    browser.says(".buy .button", "Jetzt kaufen").await;
+    browser.says(".buy .now", "Jetzt kaufen").await;
     browser.assert_usable("de-book").await;
     buys_now(browser).await;
     browser.says(".stamp", "Bestellt").await;
     let order = browser.address().await.replace(&shop.url("frontend"), "");
     browser.opens(&format!("{}/books/4", shop.url("frontend"))).await;
-    browser.clicks(".buy .quiet").await;
+    browser.clicks(".buy [name=item]").await;
     browser.says(".toast p", "Cooking for the Impatient Graduate Student.: In den Warenkorb gelegt.").await;
     let list = makes_list(browser, shop, "Zum Geburtstag").await;
     puts(browser, "4").await;

@@ -132,7 +132,7 @@ async fn goes_to_the_desk(browser: &Browser<'_>, shop: &Cluster) {
 
 /// Puts the open book into the cart and opens the cart. With the script, the page stays and shows a link to the cart.
 async fn puts_in_cart(browser: &Browser<'_>, way: Way) {
-    browser.clicks(".buy .quiet").await;
+    browser.clicks(".buy [name=item]").await;
     if way == Way::WithScript {
         browser.clicks(".toast a").await;
     }

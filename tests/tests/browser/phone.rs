@@ -60,13 +60,18 @@ async fn the_first_screen_sells_and_the_menu_needs_no_script_with_chromium() {
         for item in [1, 2] {
             browser.opens(&format!("{url}/books/{item}")).await;
             let selling =
-                ".brand, .own [href='/sign-in'], .own [href='/cart'], #q, .book img, h1, #offer span, .buy button";
+                ".brand, .opens-search, .own [href='/cart'], .menu summary, .book img, h1, #offer span, .buy button";
             assert_eq!(out_of_sight(&browser, selling).await, [""; 0], "book {item} at {width} px");
         }
+        browser.clicks(".opens-search").await;
+        assert_eq!(out_of_sight(&browser, "#q:focus").await, [""; 0]);
         let header = browser.runs_sync("return document.querySelector('.top').offsetHeight", &[]).await;
         assert!(header.as_u64().expect("pixels") <= 125, "the header is {header} px high");
+        browser.reloads().await;
         browser.clicks(".menu summary").await;
-        browser.shows(".menu a", &[&["Browse", "About us", "Wish list", "Your orders"], &MENU[..]].concat()).await;
+        browser
+            .shows(".menu a", &[&["Browse", "About us", "Sign in", "Wish list", "Your orders"], &MENU[..]].concat())
+            .await;
         assert_eq!(out_of_sight(&browser, ".menu a").await, [""; 0]);
     }
     browser.resize(1280, 800).await;
@@ -88,7 +93,7 @@ async fn a_returning_customer_reaches_the_provider_in_three_taps_and_back_stays_
     browser.wait_for_text("Paid in full").await;
 
     browser.opens(&format!("{url}/books/1")).await;
-    browser.clicks(".buy button").await;
+    browser.clicks(".buy .now").await;
     browser.clicks("a[href='#summary']").await;
     browser.clicks("#order").await;
     browser.says("#total", "10.70 EUR").await;

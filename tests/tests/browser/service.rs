@@ -44,7 +44,7 @@ impl Journey<'_> {
     async fn begins_checkout(&self, books: &[u32], email: &str) {
         for book in books {
             self.opens(&format!("/books/{book}")).await;
-            self.browser.clicks(".buy .quiet").await;
+            self.browser.clicks(".buy [name=item]").await;
             wait_until(TASK_TIMEOUT, "the book is in the cart", async || {
                 self.browser.texts(".toast a, form[action='/cart']").await.pop().ok_or_else(String::new)
             })

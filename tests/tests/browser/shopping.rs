@@ -21,7 +21,7 @@ pub(crate) async fn fills_in(browser: &Browser<'_>) {
 
 /// Presses "Buy now" on the open page of a book, and orders at the checkout.
 pub(crate) async fn buys_now(browser: &Browser<'_>) {
-    browser.clicks(".buy button").await;
+    browser.clicks(".buy .now").await;
     fills_in(browser).await;
     browser.clicks("#order").await;
 }
@@ -68,7 +68,7 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
     browser.says("h1", "novels").await;
     browser.opens(&format!("{url}/books/1")).await;
     browser.types("input[name=quantity]", "2").await;
-    browser.clicks(".buy .quiet").await;
+    browser.clicks(".buy [name=item]").await;
     browser.says(".top .count", "3 in your basket").await;
     browser.clicks(".row:first-child .quiet").await;
     browser.says(".top .count", "1 in your basket").await;
@@ -155,7 +155,7 @@ async fn a_title_in_two_merged_carts_is_explained_without_a_script(engine: Engin
     let puts_in = async |copies: &str| {
         browser.opens(&format!("{url}/books/1")).await;
         browser.types("[name=quantity]", copies).await;
-        browser.clicks(".buy .quiet").await;
+        browser.clicks(".buy [name=item]").await;
         browser.says("h1", "Your basket").await;
     };
     let start = async |page: &str| {

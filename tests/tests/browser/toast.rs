@@ -35,7 +35,7 @@ async fn a_book_is_put_into_the_cart_and_taken_out_again_on_the_page_that_it_was
     assert_eq!(browser.address().await, page);
     browser.opens(&format!("{url}/books/11")).await;
     browser.types("[name=quantity]", "2").await;
-    browser.clicks(".buy .quiet").await;
+    browser.clicks(".buy [name=item]").await;
     browser.says(".top .count", "3 in your basket").await;
     browser.clicks(".toast button").await;
     browser.says(".toast p", "Dubliners: Quantity updated.").await;
@@ -53,7 +53,7 @@ async fn a_double_click_is_one_copy(engine: Engine) {
         const { fetch } = window;
         let asked = 0;
         window.fetch = (...given) => (asked += 1, fetch(...given));
-        const button = document.querySelector('.buy .quiet');
+        const button = document.querySelector('.buy [name=item]');
         button.click();
         button.click();
         while (!document.querySelector('.toast p')) await new Promise(requestAnimationFrame);
@@ -82,7 +82,7 @@ async fn what_was_done_although_its_answer_got_lost_is_not_done_again(engine: En
     browser.opens(&format!("{url}/books/11")).await;
     let loses = "const { fetch } = window; window.fetch = async (...given) => { await fetch(...given); throw 0; };";
     browser.runs(loses, &[]).await;
-    browser.clicks(".buy .quiet").await;
+    browser.clicks(".buy [name=item]").await;
     browser.says("h1", "Your basket").await;
     browser.says(".total span", "Subtotal (1 item)").await;
 }

@@ -1,5 +1,6 @@
 //! Sale prices, discount codes and discounts by staff. `../life/sales.rs` has the shop's midnight.
 
+mod bulk_sales;
 mod codes;
 mod money;
 mod promotions;

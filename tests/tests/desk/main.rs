@@ -23,6 +23,7 @@ mod long_lists;
 mod lookup;
 mod mails_and_documents;
 mod moving_in;
+mod newsletter;
 mod offer_properties;
 mod online_payment;
 mod order;

@@ -3,12 +3,13 @@
 use super::{books, ledger};
 use domain::change::ChangePlace;
 use domain::promotion::history::{Former, PriceChange};
-use domain::{ItemId, ItemState, OrderId, OrderNumber};
+use domain::{ChangeKind, DAY_MS, ItemId, ItemState, OrderId, OrderNumber};
 use journal::ActorId;
 use sql::{Data, Row, all, each, parsed, read_json, signed};
 use std::collections::{BTreeMap, BTreeSet};
 use stock::{ChangeRow, Op};
 use wire::change::ChangeQuery;
+use wire::promotion::PromotionChange;
 
 const ADD: &str = "insert into change (item, at_ms, actor, seq, listed) values (?1, ?2, ?3, ?4, ?5)";
 const LISTED: &str = "select item, at_ms, actor, seq, body from change join journal using (actor, seq)
@@ -84,6 +85,28 @@ pub(crate) fn price_changes(from: &dyn Data, item: ItemId, since_ms: u64) -> sql
             None => [Some(Former::Nothing), None],
         };
         changes.extend(formers.into_iter().flatten().map(|former| PriceChange { at_ms, former }));
+    }
+    Ok(changes)
+}
+
+/// The changes that undo a bulk sale. A book whose promotion has been changed again since is left out.
+pub(crate) fn promotions_before(from: &dyn Data, items: &[ItemId], bulk: u64) -> sql::Result<Vec<PromotionChange>> {
+    // The id is a time by a frontend's clock, which may be ahead of the catalogs'.
+    let since_ms = signed(bulk.saturating_sub(DAY_MS));
+    let sale_change = |op: Op| match op {
+        Op::Set { fields, provenance, .. } if fields.sale.is_some() => provenance,
+        _ => None,
+    };
+    let mut changes = Vec::new();
+    for &item in items {
+        let entries = all(from, SINCE, (item.0, since_ms), |row: &Row<'_>| read_json::<Op>(row, "body"))?;
+        let latest = entries.into_iter().filter_map(sale_change);
+        // A part that was sent twice may have changed the book twice.
+        let first = latest.take_while(|change| change.cause.way == ChangeKind::BulkSale(bulk)).last();
+        changes.extend(first.map(|first| {
+            let promotion = first.fields.and_then(|former| former.sale.flatten());
+            PromotionChange { item, promotion, unfixed_price: None }
+        }));
     }
     Ok(changes)
 }

@@ -51,6 +51,7 @@ fn writer(entries: &[WantedEntry], stamp: Stamp) -> Writer {
         ChangeKind::Edit
         | ChangeKind::StockTake
         | ChangeKind::Samples
+        | ChangeKind::BulkSale(_)
         | ChangeKind::Order
         | ChangeKind::Retirement
         | ChangeKind::Other => Writer::Staff,

@@ -54,7 +54,12 @@ impl Row {
             ChangeKind::List(_) => texts.supplier_lists().from_list(),
             // The note about a whole import names it.
             ChangeKind::Import if change.item.is_some() => words.imported(),
-            ChangeKind::Import | ChangeKind::Edit | ChangeKind::Samples | ChangeKind::Order | ChangeKind::Other => "",
+            ChangeKind::Import
+            | ChangeKind::Edit
+            | ChangeKind::Samples
+            | ChangeKind::BulkSale(_)
+            | ChangeKind::Order
+            | ChangeKind::Other => "",
         };
         Self {
             when: texts.moment(change.place.at_ms, zone),

@@ -2,24 +2,21 @@
 
 use crate::book_price::format_price;
 use crate::days_form::{day_fields, day_text, read_days};
+use crate::scope_form::{read_scope, scope_choices, scope_value};
 use desk::access::Desk;
 use desk::price::{parse_percent, parse_price};
+use domain::Money;
 use domain::calendar::Date;
-use domain::{Money, topic};
-use pricing::{Benefit, DiscountCode, Scope};
+use pricing::{Benefit, DiscountCode};
 use serde::Deserialize;
 use std::num::NonZeroU32;
 use text::Texts;
-use web::field::{Choice, ChoiceGroup, Control, Field};
+use web::field::{Choice, Control, Field};
 use web::form_error::Error;
 
 const PERCENT: &str = "percent";
 const AMOUNT: &str = "amount";
 const FREE_DELIVERY: &str = "free-delivery";
-const TOPIC: &str = "topic:";
-const PAGE: &str = "page:";
-/// Maximum bytes of a scope, so that a thousand codes fit into one object of the cart tier.
-const MAX_SCOPE: usize = 410;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -83,7 +80,7 @@ impl CodeForm {
     pub(super) fn read(&self, texts: Texts, currency: &str, earliest: Date) -> Result<DiscountCode, Vec<Error>> {
         let name = self.name.parse().map_err(|_| Error::in_field("name", texts.desk_discounts().invalid_code()));
         let benefit = self.read_benefit(texts, currency);
-        let scope = self.read_scope().ok_or_else(|| Error::in_field("scope", texts.desk_books().required()));
+        let scope = read_scope(&self.scope).ok_or_else(|| Error::in_field("scope", texts.desk_books().required()));
         let minimum = match self.minimum.trim() {
             "" => Ok(Money::default()),
             text => parse_price(texts, currency, text).map_err(|message| Error::in_field("minimum", message)),
@@ -124,13 +121,6 @@ impl CodeForm {
         benefit.map_err(|message| Error::in_field("value", message))
     }
 
-    fn read_scope(&self) -> Option<Scope> {
-        let scope = Some(self.scope.as_str()).filter(|scope| scope.len() <= MAX_SCOPE)?;
-        let topic = scope.strip_prefix(TOPIC).map(|path| Scope::Topic(path.into()));
-        let page = scope.strip_prefix(PAGE).map(|id| Scope::Page(id.into()));
-        topic.or(page).or(scope.is_empty().then_some(Scope::Everything))
-    }
-
     pub(super) async fn fields(&self, desk: &Desk) -> Vec<Field> {
         let words = desk.texts.desk_discounts();
         let field = |name, label, hint: &str, value: &str| Field {
@@ -149,56 +139,12 @@ impl CodeForm {
                 .with_control(Control::from_choices(benefits.into(), &self.benefit)),
             field("value", words.value(), words.value_hint(), &self.value).with_control(decimal()),
             field("scope", words.scope(), words.scope_hint(), "")
-                .with_control(Control::Choice(self.scopes(desk).await)),
+                .with_control(Control::Choice(scope_choices(desk, &self.scope).await)),
             Field { is_optional: true, ..field("minimum", words.minimum(), "", &self.minimum).with_control(decimal()) },
         ];
         fields.extend(day_fields(desk.texts, [&self.first_day, &self.last_day]));
         let uses = field("max_uses", words.max_uses(), words.max_uses_hint(), &self.max_uses);
         fields.push(Field { is_optional: true, ..uses.with_control(Control::Keyboard("numeric")) });
         fields
-    }
-
-    async fn scopes(&self, desk: &Desk) -> Vec<ChoiceGroup> {
-        let words = desk.texts.desk_discounts();
-        let counts = desk.shop.books.browse.topics().await.map(|found| found.value).unwrap_or_default();
-        let paths = topic::with_parents(counts.iter().map(|count| (count.topic.as_str(), count.titles)));
-        let topics = paths.into_iter().filter(|(path, _)| !text::desk_topic(path).is_empty());
-        let topics: Vec<Scope> = topics.map(|(path, _)| Scope::Topic(path.into())).collect();
-        let site = desk.shop.pages.current();
-        let pages = site.all().filter(|page| !page.is_deleted() && !page.books.is_empty());
-        let pages: Vec<Scope> = pages.map(|page| Scope::Page(page.id.to_string())).collect();
-        // A code keeps a scope that has no books any more. Otherwise saving the form would extend it to everything.
-        let own =
-            self.read_scope().filter(|own| *own != Scope::Everything && !topics.contains(own) && !pages.contains(own));
-        let group = |label: &str, scopes: Vec<Scope>| {
-            let choice = |scope: &Scope| {
-                Choice::new(scope_value(scope), scope_name(desk, scope)).selected_if(scope_value(scope) == self.scope)
-            };
-            ChoiceGroup { label: label.into(), country: String::new(), choices: scopes.iter().map(choice).collect() }
-        };
-        let first = std::iter::once(Scope::Everything).chain(own).collect();
-        let groups = [group("", first), group(words.pages(), pages), group(words.categories(), topics)];
-        groups.into_iter().filter(|group| !group.choices.is_empty()).collect()
-    }
-}
-
-fn scope_value(scope: &Scope) -> String {
-    match scope {
-        Scope::Everything => String::new(),
-        Scope::Topic(path) => format!("{TOPIC}{path}"),
-        Scope::Page(id) => format!("{PAGE}{id}"),
-    }
-}
-
-pub(super) fn scope_name(desk: &Desk, scope: &Scope) -> String {
-    let words = desk.texts.desk_discounts();
-    match scope {
-        Scope::Everything => words.everything().into(),
-        Scope::Topic(path) => path.clone(),
-        Scope::Page(id) => {
-            let site = desk.shop.pages.current();
-            let page = site.all().find(|page| page.id.to_string() == *id && !page.is_deleted());
-            page.map_or_else(|| words.deleted_page().into(), |page| words.books_on_page(page.title(desk.texts)))
-        }
     }
 }

@@ -16,17 +16,17 @@ pub(crate) struct PromotionWords {
     pub(crate) warning: Option<String>,
 }
 
-pub(super) struct Row {
-    pub(super) id: ItemId,
-    pub(super) title: String,
-    pub(super) regular: String,
-    pub(super) current: Option<PromotionWords>,
+pub(crate) struct Row {
+    pub(crate) id: ItemId,
+    pub(crate) title: String,
+    pub(crate) regular: String,
+    pub(crate) current: Option<PromotionWords>,
     /// `None` without a preview.
-    pub(super) planned: Option<PromotionWords>,
+    pub(crate) planned: Option<PromotionWords>,
 }
 
 impl Row {
-    pub(super) fn new(desk: &Desk, book: &ItemState, decision: Option<PromotionDecision>) -> Self {
+    pub(crate) fn new(desk: &Desk, book: &ItemState, decision: Option<PromotionDecision>) -> Self {
         Self {
             id: book.id,
             title: desk.texts.offer_title(book),

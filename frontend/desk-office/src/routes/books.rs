@@ -1,6 +1,8 @@
 //! The routes of books, discounts, imports and the record of changes.
 
-use crate::{book_form, book_list, books, changes, codes, cover, export, imports, labels, promotions, publishers};
+use crate::{
+    book_form, book_list, books, bulk_sale, changes, codes, cover, export, imports, labels, promotions, publishers,
+};
 use desk::endpoint::{DeskEndpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
@@ -37,6 +39,10 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .read(codes::edit)
             .post(codes::save)
             .example("token=x&name=SPRING&benefit=percent&value=20"),
+        page_at(bulk_sale::PATH)
+            .read(bulk_sale::show)
+            .post(bulk_sale::submit)
+            .example("token=x&scope=topic%3Apoetry&percent=20&what=preview"),
         page_at("/desk/publishers").read(publishers::show).post(publishers::save).example("token=x&publisher=Holt"),
         page_at("/desk/changes").read(changes::list),
         page_at("/desk/changes.csv").get(changes::csv),

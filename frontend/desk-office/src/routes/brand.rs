@@ -1,6 +1,7 @@
-//! The routes of the shop's appearance and of its own pages.
+//! The routes of the shop's appearance, its own pages and its newsletter.
 
 use crate::appearance::{self, logo};
+use crate::newsletter;
 use crate::pages::{self, editor, submission};
 use desk::endpoint::{DeskEndpoint, page_at};
 
@@ -24,5 +25,10 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .post(submission::save)
             .example("token=x&note-4294967000=Funny"),
         page_at("/desk/pages/{id}/upload").read(editor::show).post(submission::upload).example("token=x"),
+        page_at(newsletter::PATH)
+            .read(newsletter::show)
+            .post(newsletter::change)
+            .example("token=x&what=remove&email=ada%40example.org"),
+        page_at("/desk/newsletter.csv").get(newsletter::download),
     ]
 }

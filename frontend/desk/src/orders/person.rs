@@ -20,6 +20,8 @@ use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
 use shop::order_reader::person::{MAX_ORDERS, PersonOrders};
 use shop::orders::totals::Totals;
+use shop::people::customers::email;
+use shop::people::subscribers::Subscriber;
 use std::collections::BTreeSet;
 use text::Texts;
 use web::copies_form::value;
@@ -40,6 +42,10 @@ pub(super) struct PersonPage {
     pub(super) notice: Option<Notice>,
     /// Whether the query is the address of an account.
     has_account: bool,
+    /// The email addresses that may be the person's. They are collected before an erasure, which takes them from the orders.
+    addresses: BTreeSet<String>,
+    /// The addresses that are on the newsletter's list, each with a sentence about it.
+    subscriptions: Vec<(String, String)>,
     /// What the page asks about before it is erased.
     question: Option<Question>,
 }
@@ -59,6 +65,8 @@ impl PersonPage {
             warnings: Vec::new(),
             notice: None,
             has_account: false,
+            addresses: BTreeSet::new(),
+            subscriptions: Vec::new(),
             question: None,
         }
     }
@@ -80,6 +88,11 @@ impl PersonPage {
                 Err(_) => self.warnings.push(desk.texts.desk_person().account_unknown().into()),
             }
         }
+        self.addresses.extend(addresses(&self.query, &found));
+        match subscriptions(desk, &self.addresses).await {
+            Ok(subscriptions) => self.subscriptions = subscriptions,
+            Err(_) => self.warnings.push(desk.texts.newsletter().unknown().into()),
+        }
         let rows = OrderRow::all(desk, &found.orders.into_values().rev().collect::<Vec<_>>()).await;
         self.rows = rows
             .into_iter()
@@ -90,6 +103,24 @@ impl PersonPage {
             .collect();
         private_page(status, &self)
     }
+}
+
+/// Returns the query and the email addresses of the orders that it has found.
+fn addresses(query: &str, found: &PersonOrders) -> BTreeSet<String> {
+    let customers = found.orders.values().filter_map(|listed| listed.customer.as_ref());
+    customers.map(|customer| customer.email_text().to_lowercase()).chain([query.to_lowercase()]).collect()
+}
+
+async fn subscriptions(desk: &Desk, addresses: &BTreeSet<String>) -> Result<Vec<(String, String)>, Problem> {
+    let find = async |email| desk.shop.people.subscribers.find(&email).await;
+    let emails = addresses.iter().filter_map(|address| email::parse(address));
+    let found: Vec<_> = stream::iter(emails).map(find).buffered(CONCURRENCY).try_collect().await?;
+    let describe = |subscriber: Subscriber| {
+        let day = desk.texts.day(desk.settings().zone().day(subscriber.confirmed_ms));
+        let address = String::from(subscriber.sign_up.email);
+        (address.clone(), desk.texts.newsletter().is_subscribed(address, day))
+    };
+    Ok(found.into_iter().flatten().map(describe).collect())
 }
 
 #[derive(Deserialize)]
@@ -111,6 +142,7 @@ pub(crate) async fn submit(AdministratorForm(desk, form): AdministratorForm<Pair
     let mut page = PersonPage::new(&desk, value(&form, "q").unwrap_or_default());
     // After an erasure, nothing would lead to the orders that remain.
     let mut found = page.search(shop).await?;
+    page.addresses = addresses(&page.query, &found);
     let numbers: BTreeSet<&str> =
         form.iter().filter(|(name, _)| name == "order").map(|(_, number)| number.as_str()).collect();
     if !(1..=MAX_ORDERS).contains(&numbers.len()) {

@@ -11,6 +11,7 @@ mod offers;
 mod relatives;
 mod search;
 mod titles;
+mod topic_covers;
 
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem, ProblemKind};
@@ -90,6 +91,7 @@ struct Inner {
     cache: Arc<Cache>,
     catalogs: Arc<Catalogs>,
     topics: Mutex<Option<(Topics, Instant)>>,
+    topic_covers: topic_covers::TopicCovers,
     book_flights: SingleFlight<ItemId, Answer<Arc<Book>>>,
     topic_flights: SingleFlight<Box<str>, Answer<Arc<BookList>>>,
     list_flights: SingleFlight<ListKey, Answer<Arc<BookList>>>,
@@ -103,6 +105,7 @@ impl Browse {
             cache,
             catalogs,
             topics: Mutex::default(),
+            topic_covers: topic_covers::new_cache(),
             book_flights: SingleFlight::default(),
             topic_flights: SingleFlight::default(),
             list_flights: SingleFlight::default(),

@@ -23,6 +23,11 @@ const LINKS_PER_MAILBOX: (u32, Duration) = (10, Duration::from_mins(10));
 /// Rate limits of requests for books: from one network address, and in all. They are not counted with the shop's mails about orders.
 const BOOK_REQUESTS_PER_ADDRESS: (u32, Duration) = (10, Duration::from_mins(30));
 const BOOK_REQUESTS: (u32, Duration) = (60, Duration::from_mins(10));
+/// Rate limits of sign-ups for the newsletter: from one network address, and in all.
+const SIGN_UPS_PER_ADDRESS: (u32, Duration) = (30, Duration::from_mins(10));
+const SIGN_UPS: (u32, Duration) = (200, Duration::from_mins(1));
+/// Rate limit of the mails that ask one mailbox to confirm the newsletter.
+const SIGN_UPS_PER_MAILBOX: (u32, Duration) = (2, Duration::from_hours(24));
 
 /// The limits of one frontend.
 pub(crate) struct RecipientLimits {
@@ -31,6 +36,9 @@ pub(crate) struct RecipientLimits {
     links: GuessLimiter,
     book_requests_per_address: RateLimiter,
     book_requests: RateLimiter,
+    sign_ups_per_address: RateLimiter,
+    sign_ups: RateLimiter,
+    sign_ups_per_mailbox: RateLimiter,
 }
 
 impl Default for RecipientLimits {
@@ -41,6 +49,9 @@ impl Default for RecipientLimits {
             links: GuessLimiter::new(LINKS_PER_ADDRESS, LINKS_PER_MAILBOX_AND_ADDRESS, LINKS_PER_MAILBOX),
             book_requests_per_address: RateLimiter::new(BOOK_REQUESTS_PER_ADDRESS.0, BOOK_REQUESTS_PER_ADDRESS.1),
             book_requests: RateLimiter::new(BOOK_REQUESTS.0, BOOK_REQUESTS.1),
+            sign_ups_per_address: RateLimiter::new(SIGN_UPS_PER_ADDRESS.0, SIGN_UPS_PER_ADDRESS.1),
+            sign_ups: RateLimiter::new(SIGN_UPS.0, SIGN_UPS.1),
+            sign_ups_per_mailbox: RateLimiter::new(SIGN_UPS_PER_MAILBOX.0, SIGN_UPS_PER_MAILBOX.1),
         }
     }
 }
@@ -69,6 +80,13 @@ impl RecipientLimits {
     pub(crate) fn take_book_request(&self, from: Address, steady_ms: u64) -> Result<(), RateLimited> {
         self.book_requests_per_address.take_from(from, &from, steady_ms)?;
         self.book_requests.take(&(), steady_ms)
+    }
+
+    /// Counts a sign-up for the newsletter. Returns whether its mailbox may get another mail.
+    pub(crate) fn take_sign_up(&self, to: &Email, from: Address, steady_ms: u64) -> Result<bool, RateLimited> {
+        self.sign_ups_per_address.take_from(from, &from, steady_ms)?;
+        self.sign_ups.take(&(), steady_ms)?;
+        Ok(self.sign_ups_per_mailbox.take(&mailbox(to), steady_ms).is_ok())
     }
 
     /// Counts a request for a link. Callers count it whether or not there is a link to send, so that the limit reveals nothing.

@@ -353,7 +353,7 @@ impl Accounts {
 }
 
 /// Whether a link has not expired. One that a clock far ahead has issued must not outlast its lifetime.
-fn is_link_valid(expires_ms: u64, lifetime_ms: u64) -> bool {
+pub(super) fn is_link_valid(expires_ms: u64, lifetime_ms: u64) -> bool {
     (1..=lifetime_ms + domain::DAY_MS).contains(&expires_ms.saturating_sub(clock::now_ms()))
 }
 

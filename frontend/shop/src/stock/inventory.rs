@@ -1,6 +1,7 @@
 //! [`Inventory`]: staff change the prices, stock and covers of books, and archive them.
 
 mod archive;
+pub mod bulk_sale;
 mod copies;
 mod promotions;
 

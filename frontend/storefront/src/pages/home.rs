@@ -1,4 +1,4 @@
-//! `/`: the owner's welcome, a row for each page that staff have put there, the newest books and the topics.
+//! `/`: the owner's welcome, the books on sale, a row for each page that staff have put there, the newest books and the topics.
 
 use super::card::Card;
 use super::form::Visit;
@@ -10,14 +10,17 @@ use actix_web::web::Data;
 use askama::Template;
 use domain::Problem;
 use own_pages::{Page, Pick};
+use session::Seen;
 use settings::Setting;
 use shop::Shop;
+use shop::books::browse::Title;
 use shop::books::topics::{children, has_topics, largest};
 use text::Texts;
 use web::failure::PageResult;
 use web::page::{Frame, page};
 use web::static_files::WINDOW_STYLE_HREF;
 use web::visitor;
+use wire::search::SearchRequest;
 
 /// Books in a row, and in a row with notes.
 const ROW: usize = 6;
@@ -27,7 +30,7 @@ const CANDIDATES: usize = 2 * ROW;
 /// Covers beside the headline of a shop that has no photo.
 const FAN: usize = 3;
 /// Maximum topics on the page. `/topics` has all of them.
-const MAX_TOPICS: usize = 24;
+const MAX_TOPICS: usize = 12;
 
 #[derive(Template)]
 #[template(path = "pages/home.html")]
@@ -38,6 +41,9 @@ struct Home<'a> {
     introduction: &'a str,
     /// A sentence about the number of titles, for a shop without an introduction; `None` if it has no titles.
     lede: Option<String>,
+    on_sale: Picks<'a>,
+    /// The number of titles on sale.
+    sale_total: String,
     rows: Vec<(&'a Page, Picks<'a>)>,
     just_in: Picks<'a>,
     topics: Vec<Tile>,
@@ -55,10 +61,11 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let (settings, site, seen) = (shop.settings.current(), shop.pages.current(), &visit.session.seen);
     let pages: Vec<&Page> = site.public().filter(|page| page.is_on_home_page()).collect();
-    let (topics, just_in, picked) = futures::join!(
+    let (topics, just_in, picked, (on_sale, sale_total)) = futures::join!(
         shop.books.browse.topics(),
         shop.books.browse.just_in(if pages.is_empty() { 2 * ROW } else { ROW }, settings.today(), seen),
-        PickedTitles::load(&shop, pages.iter().flat_map(|page| candidates(page)), seen)
+        PickedTitles::load(&shop, pages.iter().flat_map(|page| candidates(page)), seen),
+        reduced_titles(&shop, seen)
     );
     let (topics, just_in) = (topics.map_err(Problem::from)?, just_in.map_err(Problem::from)?);
     let titles: u64 = topics.value.iter().map(|topic| topic.titles).sum();
@@ -70,7 +77,10 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     // A page whose few books are all gone has nothing to show.
     rows.retain(|(page, row)| !row.books.is_empty() || !page.html.is_empty() || page.books.len() > CANDIDATES);
     let mut just_in = Picks::from_titles(&shop, texts, &just_in);
-    rows.first_mut().map_or(&mut just_in, |(_, row)| row).put_in_sight();
+    let mut on_sale = Picks::from_titles(&shop, texts, &on_sale);
+    let first_row = rows.first_mut().map_or(&mut just_in, |(_, row)| row);
+    let first_row = if on_sale.books.is_empty() { first_row } else { &mut on_sale };
+    first_row.put_in_sight();
 
     let headline = settings.text(Setting::Headline);
     let title = if headline.is_empty() { settings.name().into() } else { format!("{} · {headline}", settings.name()) };
@@ -80,12 +90,27 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> PageResult {
         headline,
         introduction: settings.text(Setting::Introduction),
         lede: (titles > 0).then(|| texts.browse().home_intro(texts.titles(titles))),
+        on_sale,
+        sale_total: texts.number(sale_total),
         rows,
         just_in,
-        topics: largest(topics, MAX_TOPICS).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),
+        topics: Tile::all(&shop, texts, largest(topics, MAX_TOPICS)).await,
         all_topics,
     };
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &home)))
+}
+
+/// Returns the first titles of `/sale`, and the number of all. The home page does without them if the search fails.
+async fn reduced_titles(shop: &Shop, seen: &Seen) -> (Vec<Title>, u64) {
+    let browse = &shop.books.browse;
+    if !browse.has_promotion() {
+        return (Vec::new(), 0);
+    }
+    let request = SearchRequest { reduced: true, limit: ROW, by_title: true, ..SearchRequest::default() };
+    match browse.cached_search(request, seen).await {
+        Ok(found) => (browse.found_titles(&found.value, seen).await, found.value.total),
+        Err(_) => (Vec::new(), 0),
+    }
 }
 
 fn candidates(page: &Page) -> &[Pick] {

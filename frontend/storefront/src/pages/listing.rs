@@ -20,6 +20,8 @@ pub(super) struct Listing {
     total: String,
     pub(super) books: Vec<Card>,
     facets: Vec<Facet>,
+    /// The filters that are in force, as links that remove them.
+    active: Vec<Link>,
     sorting: Vec<Sorting>,
     /// The way to the books, if only the filters exclude all of them.
     unfiltered: Option<Link>,
@@ -42,9 +44,11 @@ impl Listing {
         let texts = frame.texts;
         let unfiltered = (results.total == 0 && results.unfiltered > 0 && chosen.first_page() != chosen.unfiltered())
             .then(|| Link { href: chosen.unfiltered().href(), label: texts.search().clear_filters().into() });
+        let facets = choices::facets(texts, chosen, &results.facets, &shop.currency);
         Self {
             total: texts.titles(results.total),
-            facets: choices::facets(texts, chosen, &results.facets, &shop.currency),
+            active: choices::active_filters(chosen, &facets),
+            facets,
             sorting: choices::sorting(texts, chosen),
             unfiltered,
             ..Self::without_choices(shop, frame, chosen, titles, results.next.as_deref())

@@ -23,8 +23,10 @@ pub(super) struct Offer {
     price: PriceTag,
     sale_note: String,
     stock: StockWords,
-    /// `Last copy`.
+    /// `Last copy`; empty if `handover` says it all.
     words: String,
+    /// `In stock for collection`; empty unless the shop has a copy.
+    handover: &'static str,
     /// The id of the form that buys the book. The form sends this price.
     form: String,
 }
@@ -40,12 +42,19 @@ impl Offer {
     ) -> Self {
         let now_ms = serve::clock::now_ms();
         let price = PriceTag::new(shop, texts, state, now_ms);
-        let words = if stock == StockWords::LastCopy && !state.is_book() {
-            texts.book().few_left(1)
-        } else {
-            texts.stock_label(&stock)
+        let words = match stock {
+            StockWords::InStock => String::new(),
+            StockWords::LastCopy if !state.is_book() => texts.book().few_left(1),
+            _ => texts.stock_label(&stock),
         };
-        Self { price, sale_note: sale_note(shop, texts, state, now_ms), stock, words, form: form.into() }
+        let handover = if stock.without_number() != StockWords::InStock {
+            ""
+        } else if shop.settings.current().delivery().all().is_empty() {
+            texts.book().for_collection()
+        } else {
+            texts.book().for_collection_or_delivery()
+        };
+        Self { price, sale_note: sale_note(shop, texts, state, now_ms), stock, words, handover, form: form.into() }
     }
 
     /// Whether the book can be bought.

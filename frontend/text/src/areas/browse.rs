@@ -8,6 +8,7 @@ texts! {
         home_intro(titles): en "{titles} to discover.", de "{titles} zum Entdecken.";
         staff_picks: en "Staff picks", de "Unsere Empfehlungen";
         see_all: en "See all", de "Alle ansehen";
+        see_all_of(number): en "See all {number}", de "Alle {number} ansehen";
         read_more: en "Read more", de "Weiterlesen";
         sample: en "Sample", de "Beispiel";
         preview:

@@ -49,7 +49,8 @@ texts! {
                 before: "Wir haben keinen genauen Treffer gefunden. Meinten Sie ",
                 after: "? Hier sind ähnliche Bücher.",
             };
-        filter: en "Filter:", de "Filter:";
+        filter: en "Filter", de "Filter";
+        remove_filter: en "Remove the filter", de "Filter entfernen";
         sort_by: en "Sort by", de "Sortieren nach";
         no_more_results: en "There are no more books here.", de "Hier gibt es keine weiteren Bücher.";
         more_results: en "More results", de "Weitere Treffer";

@@ -42,6 +42,8 @@ translation! {
     }
     book {
         hardback: "Hardcover";
+        for_collection: "In stock for pickup";
+        for_collection_or_delivery: "In stock for pickup or shipping";
     }
     cart {
         not_changed: "Your cart hasn’t been changed";
@@ -197,8 +199,6 @@ translation! {
     desk_discounts {
         max_uses_hint:
             "For all customers together. Uses count from when you first set a limit, and a canceled order gives its use back.";
-        sales_hint:
-            "To run a sale, select the books in your list of books and choose “Put on sale”. Customers find them under “Sale” in the menu.";
         no_sale_prices: "No sale is running or planned. Select some books under “Listed” and choose “Put on sale”.";
         stock_only_hint:
             "For signed and limited editions. Customers can order or preorder only the copies that you have or have been promised.";

@@ -58,6 +58,18 @@ wording! {
         CardRevoked(ending): en "Cancelled the gift card ending in {ending}.", de "Gutschein mit der Endung {ending} storniert.";
         CardsImported(count): en "Gift cards imported: {count}.", de "Importierte Gutscheine: {count}.";
         CodeDeleted(code): en "Deleted the discount code {code}.", de "Rabattcode {code} gelöscht.";
+        BulkSaleSaved(books, percent): de "Angebot mit {percent} % Rabatt gespeichert für: {books}.";
+        BulkSaleEnded(books): de "Angebote beendet für: {books}.";
+        BulkSaleUndone(books): de "Änderung der Angebote rückgängig gemacht für: {books}.";
+        SubscribersDownloaded(count):
+            en "Downloaded the newsletter’s list. Addresses: {count}.",
+            de "Liste des Newsletters heruntergeladen. Adressen: {count}.";
+        SubscriberRemoved:
+            en "Removed an address from the newsletter’s list.",
+            de "Eine Adresse aus der Liste des Newsletters entfernt.";
+        SubscriberRestored:
+            en "Put a removed address back on the newsletter’s list.",
+            de "Eine entfernte Adresse wieder in die Liste des Newsletters aufgenommen.";
         DiscountGiven(order): en "Gave a discount on order {order}.", de "Rabatt auf die Bestellung {order} gewährt.";
         ClockConfirmed:
             en "Confirmed the date after the server’s clock jumped.",

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use wire::item::{ArchiveRequest, BookListPage, BookListRequest, SampleCounts};
 use wire::paths;
-use wire::promotion::{PriorPriceRequest, PromotionRequest};
+use wire::promotion::{FormerPromotionRequest, PriorPriceRequest, PromotionChange, PromotionRequest};
 use wire::readiness::CatalogDetail;
 
 /// Maximum time to wait until all catalogs show a change, and the pause between two looks.
@@ -50,6 +50,14 @@ impl Catalogs {
     /// As [`Self::archive`].
     pub async fn prior_prices(&self, request: &PriorPriceRequest) -> Result<BTreeMap<ItemId, Money>, Problem> {
         self.post_to_any(paths::PRIOR_PRICES, request).await
+    }
+
+    /// Returns the changes that undo a bulk sale for some books.
+    ///
+    /// # Errors
+    /// As [`Self::archive`].
+    pub async fn former_promotions(&self, request: &FormerPromotionRequest) -> Result<Vec<PromotionChange>, Problem> {
+        self.post_to_any(paths::FORMER_PROMOTIONS, request).await
     }
 
     /// Whether a catalog has reported that books are on sale. This sends no request.

@@ -36,7 +36,7 @@ async fn on_a_phone_a_mixed_order_waits_and_is_paid_online_with_chromium() {
     browser.resize(360, 800).await;
     for (book, copies) in [(1, "1 in your basket"), (4, "2 in your basket")] {
         browser.opens(&format!("{origin}/books/{book}")).await;
-        browser.clicks(".buy .quiet").await;
+        browser.clicks(".buy [name=item]").await;
         browser.says(".top .count", copies).await;
     }
     browser.opens(&format!("{origin}/books/4")).await;

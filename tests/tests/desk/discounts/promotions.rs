@@ -11,7 +11,7 @@ use tests::trade::PlacedOrder;
 use tests::{assert_lacks, hidden};
 
 /// Returns the price of a book and the price that is struck out, in cents.
-async fn prices(service: &Service, item: u32) -> (u64, Option<u64>) {
+pub(super) async fn prices(service: &Service, item: u32) -> (u64, Option<u64>) {
     let book = service.shop.customer().get(&format!("/api/v1/books/{item}")).await;
     (book.integer("/price_cents"), book.json()["was_price_cents"].as_u64())
 }

@@ -69,8 +69,12 @@ impl Inventory {
         changes: Vec<PromotionChange>,
         by: &OperatorName,
     ) -> Result<Vec<ItemState>, Problem> {
+        self.send_promotions(&PromotionRequest { changes, by: by.clone(), bulk: None }).await
+    }
+
+    pub(super) async fn send_promotions(&self, request: &PromotionRequest) -> Result<Vec<ItemState>, Problem> {
         let asked_at = Some(Instant::now());
-        let books = self.catalogs.set_promotions(&PromotionRequest { changes, by: by.clone() }).await?;
+        let books = self.catalogs.set_promotions(request).await?;
         for state in &books {
             self.cache.absorb(BookUpdate { state: state.clone(), asked_at });
         }

@@ -73,6 +73,8 @@ pub(super) struct CheckoutForm {
     pub(super) default_rate: String,
     pub(super) payment: String,
     pub(super) note: String,
+    /// A checkbox, which no page ticks for the customer.
+    pub(super) newsletter: String,
     /// A checkbox: the name on the parcel and the gift message count only if this is not empty.
     pub(super) is_gift: String,
     /// Not empty if the page had that checkbox. Earlier releases had the two fields without it.
@@ -175,6 +177,7 @@ impl CheckoutForm {
             ("payment", self.payment),
             ("is_gift", self.is_gift),
             ("note", self.note),
+            ("newsletter", self.newsletter),
             ("gift_message", self.gift_message),
             ("mend", self.quantity_change),
         ];

@@ -323,7 +323,7 @@ impl CheckoutVisit<'_> {
         let frame = Frame::titled(self.request, title).unlisted().with_session(self.shop, &self.session);
         // A page in one language only has no menu of languages.
         let here = if frame.here.is_empty() { String::new() } else { self.source.href() };
-        Frame { here, style: &CHECKOUT_STYLE_HREF, ..frame }
+        Frame { here, style: &CHECKOUT_STYLE_HREF, has_newsletter_form: false, ..frame }
     }
 
     /// Returns the key of the page's form. A single book keeps its key while it is the same purchase, because an earlier

@@ -10,6 +10,7 @@ use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
 use crate::pages::discount;
 use crate::pages::give::{self, GiftRefusal};
+use crate::pages::newsletter::ask_for_consent;
 use crate::pages::obstacles::recent_orders;
 use crate::pages::order::forwarding;
 use actix_web::HttpResponse;
@@ -26,6 +27,7 @@ use shop::buying::cart::{CartError, CartPurchase, CheckoutError};
 use shop::buying::checkout::{KeyedPurchase, PurchaseError, order_totals};
 use shop::buying::gifts::{GiftError, Giver};
 use shop::orders::progress::cards::refusal_note;
+use shop::people::subscribers::SignUpForm;
 use std::collections::BTreeSet;
 use web::failure::{PageRefusal, PageResult, RetrySafety, of_purchase};
 use web::form_error::Error;
@@ -183,6 +185,11 @@ impl CheckoutVisit<'_> {
             Some(email) => self.shop.orders.make_findable(&order, email).await,
             None => false,
         };
+        if let Some(email) = email.filter(|_| !self.form.newsletter.is_empty())
+            && let Err(error) = ask_for_consent(self.shop, self.request, email, SignUpForm::Checkout)
+        {
+            tracing::warn!(%error, "a customer's sign-up for the newsletter was dropped");
+        }
         let response = self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" }));
         forwarding::request(
             self.request,

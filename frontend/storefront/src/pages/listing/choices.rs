@@ -7,7 +7,7 @@ use domain::money::has_decimals;
 use domain::{Format, Money, Problem};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::input::parse_pairs;
-use text::Texts;
+use text::{Link, Texts};
 use wire::search::{Facets, SearchRequest};
 
 /// Books per page.
@@ -247,6 +247,14 @@ pub(super) fn facets(texts: Texts, chosen: &Chosen, counted: &Facets, currency: 
     facets.into_iter().filter(is_choice).collect()
 }
 
+/// Returns the filters that are in force, each as a link that removes it.
+pub(super) fn active_filters(chosen: &Chosen, facets: &[Facet]) -> Vec<Link> {
+    let here = chosen.first_page().href();
+    // A chosen "All" is no filter, and leads to the same page.
+    let active = facets.iter().flat_map(|facet| &facet.choices).filter(|choice| choice.chosen && choice.href != here);
+    active.map(|choice| Link::new(&choice.href, &choice.label)).collect()
+}
+
 fn availability(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
     if counted.sold_out == 0 && !chosen.available {
         return Vec::new();
@@ -254,7 +262,7 @@ fn availability(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> 
     let choice = |label: &str, available: bool, books: u64| Choice {
         label: label.to_owned(),
         books,
-        href: Chosen { available, ..chosen.first_page() }.href(),
+        href: Chosen { available: available && !chosen.available, ..chosen.first_page() }.href(),
         chosen: chosen.available == available,
     };
     vec![
@@ -285,7 +293,7 @@ fn conditions(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
     let choice = |label: &str, used: bool, books: u64| Choice {
         label: label.to_owned(),
         books,
-        href: Chosen { used, ..chosen.first_page() }.href(),
+        href: Chosen { used: used && !chosen.used, ..chosen.first_page() }.href(),
         chosen: chosen.used == used,
     };
     vec![
@@ -425,6 +433,20 @@ mod tests {
         assert_eq!(topic(1), (&"/find?q=war".to_owned(), true));
         assert_eq!(facets[2].choices[0].label, "Under €10.00");
         assert_eq!(facets[2].choices[1].href, "/find?q=war&topic=war&min_price=50%2E00");
+    }
+
+    #[test]
+    fn each_active_filter_can_be_removed_alone() {
+        let active = |address| {
+            let chosen = Chosen::read(ListingPage::Find, address).expect("readable");
+            let links = active_filters(&chosen, &facets(ENGLISH, &chosen, &counted(), "€"));
+            links.iter().map(|link| format!("{} {}", link.label, link.href)).collect::<Vec<_>>()
+        };
+        assert_eq!(active("q=a"), [""; 0]);
+        assert_eq!(
+            active("q=a&topic=war&available=true"),
+            ["In stock /find?q=a&topic=war", "war /find?q=a&available=true"]
+        );
     }
 
     #[test]

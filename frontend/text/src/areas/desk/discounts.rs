@@ -21,9 +21,10 @@ texts! {
 
         sales: en "Sales", de "Angebote";
         sales_hint:
-            en "To run a sale, tick the books in your list of books and choose “Put on sale”. Customers find them under “Sale” in the menu.",
-            de "Für eine Aktion kreuzen Sie die Bücher in der Bücherliste an und wählen „Ins Angebot nehmen“. Im Shop stehen sie dann unter „Angebote“.";
-        choose_books: en "Choose books for a sale", de "Bücher für ein Angebot auswählen";
+            en "Reduce a category, the books on one of your pages, the whole shop, or single books. Customers find them under “Sale” in the menu.",
+            de "Reduzieren Sie eine Kategorie, die Bücher einer Seite, das ganze Sortiment oder einzelne Bücher. Im Shop stehen sie dann unter „Angebote“.";
+        new_bulk_sale: en "Start or end a sale", de "Angebot starten oder beenden";
+        choose_books: en "Choose single books", de "Einzelne Bücher auswählen";
         see_sales: en "See current sales", de "Laufende Angebote ansehen";
         sale_prices: en "Reduced", de "Reduziert";
         no_sale_prices:
@@ -60,6 +61,42 @@ texts! {
         nothing_undone:
             en "Nothing was undone, because these sales have been changed since.",
             de "Nichts wurde rückgängig gemacht, weil diese Angebote inzwischen geändert wurden.";
+        sale_scope_hint:
+            en "A category includes those below it. Books that you add later keep their regular price.",
+            de "Zu einer Kategorie gehören auch ihre Unterkategorien. Bücher, die später dazukommen, behalten ihren regulären Preis.";
+        end_their_sales: en "End the sales of these books", de "Angebote dieser Bücher beenden";
+        nothing_in_scope: en "No book would get this sale.", de "Kein Buch käme in dieses Angebot.";
+        nothing_to_end: en "None of these books has a sale.", de "Keines dieser Bücher ist im Angebot.";
+        without_copies:
+            en { One: "1 of them isn’t in stock. If customers can order it, they get the sale price too.", Other: "{n} of them aren’t in stock. If customers can order them, they get the sale price too." },
+            de { One: "1 davon ist nicht vorrätig. Wer es bestellt, zahlt ebenfalls den Angebotspreis.", Other: "{n} davon sind nicht vorrätig. Wer sie bestellt, zahlt ebenfalls den Angebotspreis." };
+        many_capped:
+            en { One: "1 book gets a smaller discount, because its price is fixed.", Other: "{n} books get a smaller discount, because their prices are fixed." },
+            de { One: "1 Buch bekommt wegen der Preisbindung weniger Rabatt.", Other: "{n} Bücher bekommen wegen der Preisbindung weniger Rabatt." };
+        many_fixed:
+            en { One: "1 book is left out, because its price is fixed.", Other: "{n} books are left out, because their prices are fixed." },
+            de { One: "1 Buch wird wegen der Preisbindung ausgelassen.", Other: "{n} Bücher werden wegen der Preisbindung ausgelassen." };
+        many_without_saving:
+            en { One: "1 book is left out, because it costs too little to be reduced.", Other: "{n} books are left out, because they cost too little to be reduced." },
+            de { One: "1 Buch wird ausgelassen, weil es für einen Rabatt zu wenig kostet.", Other: "{n} Bücher werden ausgelassen, weil sie für einen Rabatt zu wenig kosten." };
+        keep_their_sales:
+            en { One: "1 book already has another sale, and keeps it.", Other: "{n} books already have another sale, and keep it." },
+            de { One: "1 Buch hat schon ein anderes Angebot und behält es.", Other: "{n} Bücher haben schon ein anderes Angebot und behalten es." };
+        replace_sales:
+            en { One: "Replace the other sale of 1 book with this one", Other: "Replace the other sales of {n} books with this one" },
+            de { One: "Das andere Angebot von 1 Buch durch dieses ersetzen", Other: "Die anderen Angebote von {n} Büchern durch dieses ersetzen" };
+        examples(shown, all): en "Examples: {shown} of {all} books.", de "Beispiele: {shown} von {all} Büchern.";
+        checking_prices: en "Checking the prices…", de "Die Preise werden geprüft …";
+        changing_prices: en "Changing the prices…", de "Die Preise werden geändert …";
+        books_done(done, all):
+            en "{done} of {all} books are done. Please keep this page open.",
+            de "{done} von {all} Büchern sind erledigt. Bitte lassen Sie diese Seite geöffnet.";
+        interrupted:
+            en "The work was interrupted. It’s safe to continue.",
+            de "Die Arbeit wurde unterbrochen. Sie können sie gefahrlos fortsetzen.";
+        unfinished:
+            en "The work was stopped before its end, so only some prices may have changed. Repeat it to change the rest, or undo it.",
+            de "Die Arbeit wurde vorzeitig beendet, daher sind vielleicht nur manche Preise geändert. Wiederholen Sie sie für die übrigen, oder machen Sie sie rückgängig.";
         capped(percent): en "Fixed price: only {percent}% off", de "Preisgebunden: nur {percent} % Rabatt";
         fixed(price): en "Left out: it has a fixed price, and must cost at least {price}", de "Ausgelassen: preisgebunden, muss mindestens {price} kosten";
         no_saving: en "Left out: this isn’t below the regular price", de "Ausgelassen: nicht unter dem regulären Preis";

@@ -49,7 +49,7 @@ texts! {
             de "Rechnungen und Korrekturen sind zurückgestellt, bis der Name des Ladens in den Einstellungen steht. Dann werden sie automatisch ausgestellt.";
         customer_weeks: en "Weeks to keep customers’ details", de "Aufbewahrung von Kundendaten in Wochen";
         customer_weeks_hint(weeks):
-            en "Counted from when an order is completed. Until then, you can find it by the customer’s name. If you leave this empty, they’re kept for {weeks} weeks; 52 weeks are a year. Changes apply to new orders only. State the period in your privacy policy.",
-            de "Gezählt ab dem Abschluss einer Bestellung. So lange finden Sie sie über den Namen. Bleibt das Feld leer, gelten {weeks} Wochen; 52 Wochen sind ein Jahr. Eine Änderung gilt nur für neue Bestellungen. Nennen Sie die Frist in Ihrer Datenschutzerklärung.";
+            en "Counted from when an order is completed. Until then, you can find it by the customer’s name. If you leave this empty, they’re kept for {weeks} weeks; 52 weeks are a year. They always stay until your return period is over. Changes apply to new orders only. State the period in your privacy policy.",
+            de "Gezählt ab dem Abschluss einer Bestellung. So lange finden Sie sie über den Namen. Bleibt das Feld leer, gelten {weeks} Wochen; 52 Wochen sind ein Jahr. Bis zum Ende der Rückgabefrist bleiben sie in jedem Fall. Eine Änderung gilt nur für neue Bestellungen. Nennen Sie die Frist in Ihrer Datenschutzerklärung.";
     }
 }

@@ -9,8 +9,8 @@ texts! {
             en "Name, email address, phone number, or order or invoice number",
             de "Name, E-Mail-Adresse, Telefon-, Bestell- oder Rechnungsnummer";
         limits:
-            en "If an order’s data has been erased, you can only find it by order or invoice number. To find an account, enter its email address.",
-            de "Eine Bestellung mit gelöschten Daten finden Sie nur über die Bestell- oder Rechnungsnummer, ein Konto über seine E-Mail-Adresse.";
+            en "If an order’s data has been erased, you can only find it by order or invoice number. To find an account or a newsletter subscriber, enter the email address.",
+            de "Eine Bestellung mit gelöschten Daten finden Sie nur über die Bestell- oder Rechnungsnummer, ein Konto oder einen Eintrag im Newsletter über die E-Mail-Adresse.";
         find: en "Find their orders", de "Bestellungen suchen";
         none_found: en "No orders match these details.", de "Zu diesen Angaben gibt es keine Bestellung.";
         tick:

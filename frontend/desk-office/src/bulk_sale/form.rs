@@ -1,0 +1,149 @@
+//! The form of a bulk sale. It also carries the progress from one request to the next.
+
+use super::PATH;
+use crate::days_form::{day_fields, read_days};
+use crate::scope_form::{read_scope, scope_choices};
+use desk::access::Desk;
+use desk::price::parse_percent;
+use domain::money::smallest_coin;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use pricing::{Markdown, PromotionTerms, Scope};
+use serde::Deserialize;
+use settings::ShopSettings;
+use shop::stock::inventory::bulk_sale::{BulkAction, Progress, Reduction};
+use web::field::{Control, Field};
+use web::form_error::Error;
+
+/// The form, and the query of the page.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct SaleForm {
+    pub(super) scope: String,
+    percent: String,
+    first_day: String,
+    last_day: String,
+    /// Not empty if books lose their other sales.
+    pub(super) replace: String,
+    /// The [`Self::digest`] of the preview that the operator has seen.
+    pub(super) previewed: String,
+    pub(super) what: Step,
+    /// The time at which the page was made. The ids of its bulk sales follow from it, so a double click makes only one.
+    pub(super) key: u64,
+    /// The id of the bulk sale that can be undone.
+    pub(super) undo: Option<u64>,
+    /// The [`Progress`] so far, as JSON; empty in the first request.
+    pub(super) progress: String,
+    /// The step that has led to the page, and its number of books. That is missing if the step was left unfinished.
+    pub(super) done: Option<Step>,
+    pub(super) count: Option<u64>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Step {
+    #[default]
+    Preview,
+    Save,
+    End,
+    Undo,
+}
+
+impl Step {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Preview => "preview",
+            Self::Save => "save",
+            Self::End => "end",
+            Self::Undo => "undo",
+        }
+    }
+}
+
+impl SaleForm {
+    /// The fields that staff fill in.
+    pub(super) fn choices(&self) -> [(&'static str, &str); 5] {
+        [
+            ("scope", &self.scope),
+            ("percent", &self.percent),
+            ("first_day", &self.first_day),
+            ("last_day", &self.last_day),
+            ("replace", &self.replace),
+        ]
+    }
+
+    /// A hash of the choices. They are saved only if they are still those of the preview.
+    pub(super) fn digest(&self) -> String {
+        blake3::hash(serde_json::json!(self.choices()).to_string().as_bytes()).to_hex()[..16].to_owned()
+    }
+
+    /// Each button of a page has an id of its own, so that an undo takes back only one of them.
+    pub(super) const fn sale_id(&self) -> u64 {
+        self.key.saturating_add(self.what as u64)
+    }
+
+    pub(super) fn progress(&self) -> Progress {
+        serde_json::from_str(&self.progress).unwrap_or_default()
+    }
+
+    /// Returns the hidden fields of a form that goes on with the same step.
+    pub(super) fn continued(&self, progress: Progress) -> Vec<(&'static str, String)> {
+        let state = [
+            ("previewed", self.previewed.clone()),
+            ("what", self.what.name().into()),
+            ("key", self.key.to_string()),
+            ("progress", serde_json::json!(progress).to_string()),
+        ];
+        let choices = self.choices().map(|(name, value)| (name, value.to_owned()));
+        choices.into_iter().chain(state).chain(self.undo.map(|id| ("undo", id.to_string()))).collect()
+    }
+
+    /// Returns the address of the page that says what the step has done.
+    pub(super) fn result_href(&self, books: Option<u32>) -> String {
+        let pair = |(name, value)| format!("&{name}={}", utf8_percent_encode(value, NON_ALPHANUMERIC));
+        let choices: String = self.choices().into_iter().filter(|(_, value)| !value.is_empty()).map(pair).collect();
+        let undo = if self.what == Step::Undo { self.undo.unwrap_or_default() } else { self.sale_id() };
+        let count = books.map(|books| format!("&count={books}")).unwrap_or_default();
+        format!("{PATH}?done={}&undo={undo}{count}{choices}", self.what.name())
+    }
+
+    pub(super) fn read(&self, desk: &Desk, settings: &ShopSettings) -> Result<(Scope, BulkAction), Vec<Error>> {
+        let missing = |field| vec![Error::in_field(field, desk.texts.desk_books().unreadable_form())];
+        let scope = read_scope(&self.scope).ok_or_else(|| missing("scope"))?;
+        let action = match self.what {
+            Step::Preview => BulkAction::Preview(self.read_reduction(desk, settings)?),
+            Step::Save => BulkAction::Reduce(self.read_reduction(desk, settings)?),
+            Step::End => BulkAction::End,
+            Step::Undo => BulkAction::Undo {
+                bulk: self.undo.ok_or_else(|| missing(""))?,
+                limit: settings.sale_limit(&desk.shop.currency),
+            },
+        };
+        Ok((scope, action))
+    }
+
+    fn read_reduction(&self, desk: &Desk, settings: &ShopSettings) -> Result<Reduction, Vec<Error>> {
+        let invalid = || Error::in_field("percent", desk.texts.desk_discounts().invalid_percent(Markdown::MAX_PERCENT));
+        let percent = parse_percent(self.percent.trim(), Markdown::MAX_PERCENT).ok_or_else(invalid);
+        match (percent, read_days(desk.texts, [&self.first_day, &self.last_day], settings.today())) {
+            (Ok(percent), Ok(days)) => {
+                let (rules, unit) = (settings.promotion_rules(), smallest_coin(&desk.shop.currency));
+                let terms = PromotionTerms { markdown: Markdown::Percent(percent), days, rules, unit };
+                Ok(Reduction { percent, terms, replaces_sales: !self.replace.is_empty() })
+            }
+            (percent, days) => Err(percent.err().into_iter().chain(days.err()).collect()),
+        }
+    }
+
+    pub(super) async fn fields(&self, desk: &Desk) -> Vec<Field> {
+        let words = desk.texts.desk_discounts();
+        let scopes = Control::Choice(scope_choices(desk, &self.scope).await);
+        let scope = Field::new("scope", words.scope()).with_class("half").with_control(scopes);
+        let percent = Field::new("percent", words.percent()).with_class("half");
+        let mut fields = vec![
+            Field { hint: words.sale_scope_hint().into(), ..scope },
+            Field { value: self.percent.clone(), max: 12, ..percent.with_control(Control::Keyboard("numeric")) },
+        ];
+        fields.extend(day_fields(desk.texts, [&self.first_day, &self.last_day]));
+        fields
+    }
+}

@@ -1,0 +1,169 @@
+//! The pages of a bulk sale: the form with its preview or result, and the progress.
+
+use super::form::{SaleForm, Step};
+use crate::promotions::rows::Row;
+use actix_web::HttpResponse;
+use actix_web::http::StatusCode;
+use askama::Template;
+use desk::access::Desk;
+use desk::page::{DeskFrame, Notice, Section};
+use domain::{ItemState, Money, Problem};
+use serve::clock;
+use shop::stock::inventory::bulk_sale::{Progress, Reduction, SaleBooks};
+use web::form_error::Error;
+use web::form_fields::Fields;
+use web::page::private_page;
+
+/// Books that a preview shows with their new prices.
+const EXAMPLES: usize = 20;
+
+#[derive(Template)]
+#[template(path = "pages/desk/bulk_sale.html")]
+pub(super) struct SalePage<'a> {
+    frame: DeskFrame,
+    form: &'a SaleForm,
+    /// The next [`SaleForm::key`].
+    key: u64,
+    notice: Option<Notice>,
+    /// The id of the bulk sale that the notice offers to undo.
+    undo: Option<u64>,
+    errors: Vec<Error>,
+    fields: Fields,
+    preview: Option<Preview>,
+}
+
+struct Preview {
+    summary: String,
+    /// Sentences about the books that are treated differently.
+    remarks: Vec<String>,
+    /// The label of the tick box for books with other sales, if there are any.
+    replace_label: Option<String>,
+    can_save: bool,
+    examples: Vec<Row>,
+    /// The sentence about the books that are not shown.
+    more: Option<String>,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/bulk_sale_progress.html")]
+struct ProgressPage {
+    frame: DeskFrame,
+    title: &'static str,
+    notice: Option<Notice>,
+    hidden: Vec<(&'static str, String)>,
+    /// The address that a reload opens.
+    address: String,
+    done: u64,
+    all: u64,
+    text: String,
+}
+
+impl<'a> SalePage<'a> {
+    pub(super) async fn new(desk: &Desk, form: &'a SaleForm, errors: Vec<Error>) -> Self {
+        Self {
+            frame: desk.frame(Section::Discounts, desk.texts.desk_discounts().new_bulk_sale()),
+            form,
+            key: clock::now_ms(),
+            notice: None,
+            undo: None,
+            fields: Fields::new(desk.texts, form.fields(desk).await, &errors),
+            errors,
+            preview: None,
+        }
+    }
+
+    /// Adds what the last step has done.
+    pub(super) fn with_result(self, desk: &Desk) -> Self {
+        let words = desk.texts.desk_discounts();
+        let (notice, can_undo) = match (self.form.done, self.form.count) {
+            (None | Some(Step::Preview), _) => return self,
+            (Some(_), None) => (Notice::refusal(words.unfinished()), true),
+            (Some(Step::Save), Some(books)) => (Notice::done(words.sale_saved().format(books)), true),
+            (Some(Step::End), Some(0)) => (Notice::refusal(words.nothing_to_end()), false),
+            (Some(Step::End), Some(books)) => (Notice::done(words.sale_ended().format(books)), true),
+            (Some(Step::Undo), Some(0)) => (Notice::refusal(words.nothing_undone()), false),
+            (Some(Step::Undo), Some(books)) => (Notice::done(words.sale_undone().format(books)), false),
+        };
+        Self { notice: Some(notice), undo: self.form.undo.filter(|_| can_undo), ..self }
+    }
+
+    pub(super) async fn with_preview(
+        self,
+        desk: &Desk,
+        books: &SaleBooks,
+        reduction: &Reduction,
+        totals: Progress,
+        is_outdated: bool,
+    ) -> Result<Self, Problem> {
+        let (texts, words) = (desk.texts, desk.texts.desk_discounts());
+        let remarks = [
+            (totals.without_copies, words.without_copies()),
+            (totals.capped, words.many_capped()),
+            (totals.fixed, words.many_fixed()),
+            (totals.without_saving, words.many_without_saving()),
+            (if reduction.replaces_sales { 0 } else { totals.with_other_sale }, words.keep_their_sales()),
+        ];
+        let remarks = remarks.into_iter().filter(|(books, _)| *books > 0);
+        let examples = examples(desk, books, reduction).await?;
+        let preview = Preview {
+            summary: match totals.changed {
+                0 => words.nothing_in_scope().into(),
+                books => words.previewed(books.into(), texts.days(reduction.terms.days)),
+            },
+            remarks: remarks.map(|(books, sentence)| sentence.format(books.into())).collect(),
+            replace_label: (totals.with_other_sale > 0)
+                .then(|| words.replace_sales().format(totals.with_other_sale.into())),
+            can_save: totals.changed > 0,
+            more: (totals.read as usize > examples.len())
+                .then(|| words.examples(examples.len(), texts.number(totals.read.into()))),
+            examples,
+        };
+        let notice = is_outdated.then(|| Notice::refusal(words.changed_since_preview()));
+        Ok(Self { notice, preview: Some(preview), ..self })
+    }
+
+    pub(super) fn show(&self, status: StatusCode) -> HttpResponse {
+        private_page(status, self)
+    }
+}
+
+/// Returns some of the first books, above all those that get the sale and are in stock.
+async fn examples(desk: &Desk, books: &SaleBooks, reduction: &Reduction) -> Result<Vec<Row>, Problem> {
+    let (inventory, now_ms) = (&desk.shop.stock.inventory, clock::now_ms());
+    let mut books = inventory.sale_books(books, None).await?;
+    books.retain(|book| !reduction.skips(book, now_ms));
+    let is_left_out = |book: &ItemState| reduction.terms.decide(book, Money::default(), now_ms).promotion().is_none();
+    books.sort_by_key(|book| (is_left_out(book), book.count() == 0));
+    books.truncate(EXAMPLES);
+    let decisions = inventory.plan_promotion(&books, &reduction.terms).await?;
+    Ok(books.iter().zip(decisions).map(|(book, decision)| Row::new(desk, book, Some(decision))).collect())
+}
+
+/// Shows how far a step has got. After a failure, the page waits until staff go on.
+pub(super) fn show_progress(
+    desk: &Desk,
+    form: &SaleForm,
+    progress: Progress,
+    all: u64,
+    notice: Option<Notice>,
+    status: StatusCode,
+) -> HttpResponse {
+    let words = desk.texts.desk_discounts();
+    let title = match form.what {
+        Step::Preview => words.checking_prices(),
+        Step::Save | Step::End | Step::Undo => words.changing_prices(),
+    };
+    let done = u64::from(progress.read);
+    let all = all.max(done);
+    let page = ProgressPage {
+        frame: desk.frame(Section::Discounts, title),
+        title,
+        notice,
+        hidden: form.continued(progress),
+        address: form.result_href(None),
+        done,
+        all,
+        text: words.books_done(desk.texts.number(done), desk.texts.number(all)),
+    };
+    private_page(status, &page)
+}

@@ -1,0 +1,170 @@
+//! Sets or ends a sale for a category, a page's books or the whole shop.
+//!
+//! The books are handled in parts, in the order of their ids, and each part can be repeated. Nothing about the work itself is stored:
+//! every journal entry names the id of its bulk sale and has the book's former promotion, and that is all that an undo needs.
+
+use super::Inventory;
+use domain::promotion::SaleLimit;
+use domain::{ItemId, ItemState, Money, OperatorName, Problem};
+use pricing::{PromotionDecision, PromotionTerms};
+use serde::{Deserialize, Serialize};
+use serve::clock;
+use wire::item::MAX_BOOKS;
+use wire::promotion::{FormerPromotionRequest, PromotionChange, PromotionRequest};
+
+const _: () = assert!(own_pages::MAX_BOOKS <= MAX_BOOKS, "the books of a page are one part");
+
+pub enum SaleBooks {
+    All,
+    /// A topic with those below it.
+    Topic(String),
+    /// The books of a page.
+    Listed(Vec<ItemId>),
+}
+
+pub struct Reduction {
+    pub percent: u8,
+    pub terms: PromotionTerms,
+    /// Whether it also applies to books that have another sale.
+    pub replaces_sales: bool,
+}
+
+pub enum BulkAction {
+    /// Counts what [`Self::Reduce`] would do.
+    Preview(Reduction),
+    Reduce(Reduction),
+    End,
+    /// Brings back the promotions from before the bulk sale with this id. They get today's limit on discounts.
+    Undo {
+        bulk: u64,
+        limit: Option<SaleLimit>,
+    },
+}
+
+pub struct BulkSale {
+    /// Its id in the journals.
+    pub id: u64,
+    pub books: SaleBooks,
+    pub action: BulkAction,
+    pub by: OperatorName,
+}
+
+/// How far a bulk sale has got, in numbers of books.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub struct Progress {
+    /// The last book that has been handled.
+    pub after: Option<ItemId>,
+    pub read: u32,
+    pub changed: u32,
+    /// Those of the changed books that get less than the percentage, because their price is fixed.
+    pub capped: u32,
+    /// Those of the changed books of which the shop has no copy.
+    pub without_copies: u32,
+    pub fixed: u32,
+    pub without_saving: u32,
+    /// The books that have another sale, whether or not it is replaced.
+    pub with_other_sale: u32,
+}
+
+impl Reduction {
+    /// Whether the book keeps a sale of its own.
+    pub fn skips(&self, book: &ItemState, now_ms: u64) -> bool {
+        !self.replaces_sales && self.terms.differs_from_own(book, now_ms)
+    }
+
+    fn count(&self, book: &ItemState, now_ms: u64, progress: &mut Progress) {
+        let add = |count: &mut u32, is_counted: bool| *count = count.saturating_add(is_counted.into());
+        add(&mut progress.with_other_sale, self.terms.differs_from_own(book, now_ms));
+        if self.skips(book, now_ms) {
+            return;
+        }
+        // The prior price decides only what pages strike out.
+        let decision = self.terms.decide(book, Money::default(), now_ms);
+        let is_changed = decision.promotion().is_some();
+        add(&mut progress.changed, is_changed);
+        add(&mut progress.without_copies, is_changed && book.count() == 0);
+        match decision {
+            PromotionDecision::Reduced(_) => (),
+            PromotionDecision::Capped(_) => add(&mut progress.capped, true),
+            PromotionDecision::FixedPrice(_) => add(&mut progress.fixed, true),
+            PromotionDecision::NoSaving => add(&mut progress.without_saving, true),
+        }
+    }
+}
+
+impl Inventory {
+    /// Returns the next part of the books, which is empty at the end. Archived books are left out.
+    pub async fn sale_books(&self, books: &SaleBooks, after: Option<ItemId>) -> Result<Vec<ItemState>, Problem> {
+        Ok(match books {
+            SaleBooks::All => self.catalogs.books(None, false, after, MAX_BOOKS).await?,
+            SaleBooks::Topic(topic) => self.catalogs.books(Some(topic), true, after, MAX_BOOKS).await?,
+            SaleBooks::Listed(_) if after.is_some() => Vec::new(),
+            SaleBooks::Listed(items) => {
+                self.catalogs.items(items).await?.into_iter().filter(|book| !book.is_archived()).collect()
+            }
+        })
+    }
+
+    /// Handles the next part of a bulk sale. Returns `None` if no book was left.
+    pub async fn advance_sale(&self, sale: &BulkSale, mut progress: Progress) -> Result<Option<Progress>, Problem> {
+        let books = self.sale_books(&sale.books, progress.after).await?;
+        let Some(last) = books.last() else { return Ok(None) };
+        let now_ms = clock::now_ms();
+        let changes = match &sale.action {
+            BulkAction::Preview(_) => Vec::new(),
+            BulkAction::Reduce(reduction) => self.reductions(&books, reduction, now_ms).await?,
+            BulkAction::End => endings(&books, now_ms),
+            BulkAction::Undo { bulk, limit } => self.reversals(&books, *bulk, *limit).await?,
+        };
+        match &sale.action {
+            BulkAction::Preview(reduction) | BulkAction::Reduce(reduction) => {
+                for book in &books {
+                    reduction.count(book, now_ms, &mut progress);
+                }
+            }
+            BulkAction::End | BulkAction::Undo { .. } => progress.changed = with_more(progress.changed, changes.len()),
+        }
+        if !changes.is_empty() {
+            self.send_promotions(&PromotionRequest { changes, by: sale.by.clone(), bulk: Some(sale.id) }).await?;
+        }
+        Ok(Some(Progress { after: Some(last.id), read: with_more(progress.read, books.len()), ..progress }))
+    }
+
+    async fn reductions(
+        &self,
+        books: &[ItemState],
+        reduction: &Reduction,
+        now_ms: u64,
+    ) -> Result<Vec<PromotionChange>, Problem> {
+        let decisions = self.plan_promotion(books, &reduction.terms).await?;
+        let change = |(book, decision): (&ItemState, PromotionDecision)| {
+            let promotion = decision.promotion();
+            let is_needed = promotion.is_some() && promotion != book.sale.value && !reduction.skips(book, now_ms);
+            is_needed.then_some(PromotionChange { item: book.id, promotion, unfixed_price: None })
+        };
+        Ok(books.iter().zip(decisions).filter_map(change).collect())
+    }
+
+    async fn reversals(
+        &self,
+        books: &[ItemState],
+        bulk: u64,
+        limit: Option<SaleLimit>,
+    ) -> Result<Vec<PromotionChange>, Problem> {
+        let books = books.iter().map(|book| book.id).collect();
+        let mut changes = self.catalogs.former_promotions(&FormerPromotionRequest { books, bulk }).await?;
+        for promotion in changes.iter_mut().filter_map(|change| change.promotion.as_mut()) {
+            promotion.limit = limit;
+        }
+        Ok(changes)
+    }
+}
+
+fn endings(books: &[ItemState], now_ms: u64) -> Vec<PromotionChange> {
+    let on_sale = books.iter().filter(|book| book.open_promotion(now_ms).is_some());
+    on_sale.map(|book| PromotionChange { item: book.id, promotion: None, unfixed_price: None }).collect()
+}
+
+fn with_more(count: u32, books: usize) -> u32 {
+    count.saturating_add(u32::try_from(books).unwrap_or(u32::MAX))
+}

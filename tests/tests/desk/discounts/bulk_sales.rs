@@ -1,0 +1,97 @@
+//! A sale for a category, a page's books or the whole shop.
+
+use super::promotions::prices;
+use super::start;
+use crate::small_shop;
+use tests::desk::sends_form;
+use tests::discounts::{FREE_PRICES, put_on_sale};
+use tests::service::Service;
+use tests::{Answer, hidden};
+
+const PATH: &str = "/desk/discounts/sale";
+
+/// Presses a button on a page of the sale, and goes on until the work is done.
+async fn presses(service: &Service, page: &Answer, what: &str, choices: &[(&str, &str)]) -> Answer {
+    let mut answer = send(service, page, &[choices, &[("what", what)]].concat()).await;
+    while answer.text.contains("data-continues") {
+        answer = send(service, &answer, &[choices, &[("what", what)]].concat()).await;
+    }
+    if answer.status == 303 { service.desk.opens(answer.header("location")).await } else { answer }
+}
+
+async fn send(service: &Service, page: &Answer, fields: &[(&str, &str)]) -> Answer {
+    let values = ["previewed", "undo", "progress"].map(|name| (name, hidden(&page.text, name)));
+    let values: Vec<_> =
+        values.into_iter().filter_map(|(name, value)| Some((name, value?.replace("&#34;", "\"")))).collect();
+    let fields: Vec<_> =
+        values.iter().map(|(name, value)| (*name, value.as_str())).chain(fields.iter().copied()).collect();
+    sends_form(&service.desk, page, PATH, &fields).await
+}
+
+async fn preview(service: &Service, choices: &[(&str, &str)]) -> Answer {
+    presses(service, &service.desk.opens(PATH).await, "preview", choices).await
+}
+
+async fn all_prices(service: &Service) -> Vec<u64> {
+    let mut all = Vec::new();
+    for item in 1..=5 {
+        all.push(prices(service, item).await.0);
+    }
+    all
+}
+
+#[tokio::test]
+async fn a_category_is_previewed_reduced_ended_and_restored() {
+    let service = start(&[FREE_PRICES]).await;
+    put_on_sale(&service, &[("books", "2"), ("price", "5")]).await;
+    let novels = [("scope", "topic:novels"), ("percent", "20 %")];
+    let page = preview(&service, &novels).await;
+    page.has_text(&["2 books will be on sale", "1 book already has another sale", "Emma €24.00 €19.20"]);
+    presses(&service, &page, "save", &[("scope", ""), ("percent", "20 %")]).await.has_text(&["Not saved yet"]);
+    assert_eq!(all_prices(&service).await, [2400, 500, 799, 1490, 199]);
+
+    presses(&service, &page, "save", &novels).await;
+    let saved = presses(&service, &page, "save", &novels).await;
+    saved.has_text(&["saved for 2 books"]);
+    assert_eq!(all_prices(&service).await, [1920, 500, 639, 1490, 199]);
+    service.shop.customer().wait_for_text("/", &["Sale See all 3", "€19.20 was €24.00"]).await;
+    service.desk.opens("/desk/changes").await.has_text(&["Saved a sale of 20% for: novels."]);
+
+    let everything = [("scope", ""), ("percent", "50"), ("replace", "yes")];
+    let replaced = presses(&service, &preview(&service, &everything).await, "save", &everything).await;
+    assert_eq!(all_prices(&service).await, [1200, 999, 399, 745, 99]);
+    // The undo leaves a sale that has been changed since.
+    put_on_sale(&service, &[("books", "4"), ("price", "10")]).await;
+    presses(&service, &replaced, "undo", &everything).await.has_text(&["Undone for 4 books"]);
+    presses(&service, &replaced, "undo", &everything).await.has_text(&["Nothing was undone"]);
+    assert_eq!(all_prices(&service).await, [1920, 500, 639, 1000, 199]);
+
+    let ended = presses(&service, &service.desk.opens(PATH).await, "end", &novels).await;
+    assert_eq!(all_prices(&service).await, [2400, 1999, 799, 1000, 199]);
+    presses(&service, &ended, "undo", &novels).await.has_text(&["Undone for 3 books"]);
+    assert_eq!(all_prices(&service).await, [1920, 500, 639, 1000, 199]);
+}
+
+#[tokio::test]
+async fn a_sale_for_the_whole_shop_obeys_fixed_prices() {
+    let service = start(&[]).await;
+    preview(&service, &[("percent", "100")]).await.has_status(422).has_text(&["from 1 to 99"]);
+    let page = preview(&service, &[("percent", "50")]).await;
+    page.has_text(&["2 books will be on sale", "3 books are left out, because their prices are fixed"]);
+    presses(&service, &page, "save", &[("percent", "50")]).await;
+    assert_eq!(all_prices(&service).await, [2400, 1999, 399, 745, 199]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_sale_of_many_parts_reaches_every_book_and_is_undone() {
+    let rows = (1..=1_700).map(|id| format!("{id},Book {id},novels / part {},10,1\n", id % 3));
+    let stock: String = std::iter::once("id,title,topic,price,units\n".to_owned()).chain(rows).collect();
+    let service = Service::start_with_settings(small_shop(), &stock, &[FREE_PRICES]).await;
+    let novels = [("scope", "topic:novels"), ("percent", "20")];
+    let saved = presses(&service, &preview(&service, &novels).await, "save", &novels).await;
+    saved.has_text(&["saved for 1,700 books"]);
+    assert_eq!([prices(&service, 501).await, prices(&service, 1_700).await], [(800, Some(1000)); 2]);
+    presses(&service, &saved, "undo", &novels).await.has_text(&["Undone for 1,700 books"]);
+    assert_eq!(prices(&service, 1_700).await, (1000, None));
+}
