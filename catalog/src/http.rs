@@ -111,7 +111,7 @@ fn books() -> Vec<Endpoint> {
             .example(r#"{"changes":[{"item":4294967000,"sale":{"price":8}}],"by":"Ann"}"#),
         internal(paths::SALE_LIMIT).post(promotions::limit).example("null"),
         internal(paths::PRIOR_PRICES).post(promotions::prior_prices).example(r#"{"books":[1,2]}"#),
-        internal(paths::FORMER_PROMOTIONS).post(promotions::former).example(r#"{"books":[1,2],"bulk":1}"#),
+        internal(paths::FORMER_PROMOTIONS).post(promotions::former).example(r#"{"bulk":1,"after":2}"#),
         internal(paths::ARCHIVE_BOOKS)
             .post(archive::archive)
             .operator()

@@ -29,7 +29,7 @@ use wire::change::ChangeQuery;
 use wire::count::ShelfStock;
 use wire::currency::ShopCurrency;
 use wire::item::{BookListPage, BookListRequest};
-use wire::promotion::PromotionChange;
+use wire::promotion::{FormerPromotionRequest, FormerPromotions};
 
 pub(crate) use offline::OfflineData;
 pub use tables::KIND;
@@ -363,13 +363,11 @@ impl Store {
         self.0.read(move |data| changes::price_changes(data, item, since_ms)).await
     }
 
-    /// The changes that undo a bulk sale for these books.
     pub(crate) async fn promotions_before(
         &self,
-        items: Vec<ItemId>,
-        bulk: u64,
-    ) -> Result<Vec<PromotionChange>, ReadError> {
-        self.0.read(move |data| changes::promotions_before(data, &items, bulk)).await
+        request: FormerPromotionRequest,
+    ) -> Result<FormerPromotions, ReadError> {
+        self.0.read(move |data| changes::promotions_before(data, &request)).await
     }
 
     /// The time of each book's last count, if that was since `since_ms`.

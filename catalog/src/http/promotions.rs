@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use stock::Fields;
 use stock::command::Command;
 use wire::item::MAX_BOOKS;
-use wire::promotion::{FormerPromotionRequest, PriorPriceRequest, PromotionChange, PromotionRequest};
+use wire::promotion::{FormerPromotionRequest, FormerPromotions, PriorPriceRequest, PromotionChange, PromotionRequest};
 
 /// Returns the new states of the books. Unknown books are ignored.
 pub(super) async fn set(
@@ -71,11 +71,9 @@ pub(super) async fn former(
     _: Insider,
     app: Data<AppState>,
     request: input::Json<FormerPromotionRequest>,
-) -> Result<Json<Vec<PromotionChange>>, Refusal> {
-    let FormerPromotionRequest { books, bulk } = request.0;
-    check_number(books.len())?;
+) -> Result<Json<FormerPromotions>, Refusal> {
     app.seller.read_all_journals(true).await.map_err(Refusal)?;
-    Ok(Json(app.store.promotions_before(books, bulk).await?))
+    Ok(Json(app.store.promotions_before(request.0).await?))
 }
 
 fn check_number(books: usize) -> Result<(), Problem> {

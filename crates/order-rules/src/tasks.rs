@@ -437,7 +437,8 @@ fn erasure(order: &Order) -> Option<(Task, u64)> {
     let terms = order.terms.as_ref()?;
     let chosen_ms = u64::from(terms.follow_up.customer_weeks.unwrap_or(DEFAULT_CUSTOMER_WEEKS)) * WEEK_MS;
     let return_period_ms = u64::from(terms.return_days.unwrap_or(0)) * DAY_MS + PARCEL_MS;
-    let retention_ms = chosen_ms.max(return_period_ms);
+    let is_cancelled = order.fulfilment() == Fulfilment::Cancelled;
+    let retention_ms = if is_cancelled { chosen_ms } else { chosen_ms.max(return_period_ms) };
     if !order.has_event(&EventKind::Erased) {
         return is_completed(order).then(|| (Task::Erase, last_activity_ms(order) + retention_ms));
     }

@@ -45,13 +45,14 @@ impl PromotionDecision {
 }
 
 impl PromotionTerms {
-    /// Whether the book has a running or planned promotion with another price, or on other days.
+    /// Whether the book has a running or planned promotion that this one would not just repeat or extend.
     pub fn differs_from_own(&self, book: &ItemState, now_ms: u64) -> bool {
-        let terms = |promotion: Promotion| {
-            (promotion.price, promotion.from_ms.filter(|from_ms| now_ms < *from_ms), promotion.until_ms)
-        };
-        let planned = self.decide(book, Money::default(), now_ms).promotion();
-        book.open_promotion(now_ms).is_some_and(|own| Some(terms(own)) != planned.map(terms))
+        let Some(own) = book.open_promotion(now_ms) else { return false };
+        let begin_ms = |promotion: Promotion| promotion.from_ms.unwrap_or(0).max(now_ms);
+        let end_ms = |promotion: Promotion| promotion.until_ms.unwrap_or(u64::MAX);
+        let includes_own =
+            |new: Promotion| new.price == own.price && begin_ms(new) <= begin_ms(own) && end_ms(own) <= end_ms(new);
+        !self.decide(book, Money::default(), now_ms).promotion().is_some_and(includes_own)
     }
 
     /// `prior` is the book's lowest price in the 30 days before the promotion.

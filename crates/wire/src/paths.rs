@@ -59,7 +59,7 @@ pub const SALE_LIMIT: &str = "/internal/books/sale-limit";
 pub const RECORD_PROMISE: &str = "/internal/books/promise";
 /// Takes a [`PriorPriceRequest`](crate::promotion::PriorPriceRequest), and returns a price for each known book.
 pub const PRIOR_PRICES: &str = "/internal/books/prior-prices";
-/// Takes a [`FormerPromotionRequest`](crate::promotion::FormerPromotionRequest), and returns the changes that undo the bulk sale.
+/// Takes a [`FormerPromotionRequest`](crate::promotion::FormerPromotionRequest), and returns some changes that undo a bulk sale.
 pub const FORMER_PROMOTIONS: &str = "/internal/books/former-sales";
 /// Returns the [`SampleCounts`](crate::item::SampleCounts).
 pub const SAMPLES: &str = "/internal/books/samples";

@@ -36,10 +36,18 @@ pub struct PromotionRequest {
     pub bulk: Option<u64>,
 }
 
-/// Asks for the promotions that books had before a bulk sale.
+/// Asks for the promotions that the next books had before a bulk sale.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FormerPromotionRequest {
-    pub books: Vec<ItemId>,
     pub bulk: u64,
+    pub after: Option<ItemId>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct FormerPromotions {
+    /// The changes that undo the bulk sale.
+    pub changes: Vec<PromotionChange>,
+    /// The last book that was looked at; `None` if none was left.
+    pub last: Option<ItemId>,
 }

@@ -92,7 +92,7 @@ async fn estimated_books(desk: &Desk, books: &SaleBooks) -> u64 {
 async fn record(desk: &Desk, scope: &Scope, action: &BulkAction) {
     let name = scope_name(desk, scope);
     let note = match action {
-        BulkAction::Preview(_) => return,
+        BulkAction::Preview(_) | BulkAction::CountSales => return,
         BulkAction::Reduce(reduction) => Note::BulkSaleSaved(name, reduction.percent),
         BulkAction::End => Note::BulkSaleEnded(name),
         BulkAction::Undo { .. } => Note::BulkSaleUndone(name),
@@ -101,10 +101,15 @@ async fn record(desk: &Desk, scope: &Scope, action: &BulkAction) {
 }
 
 async fn finish(desk: &Desk, form: &SaleForm, sale: &BulkSale, progress: Progress, is_outdated: bool) -> PageResult {
-    let BulkAction::Preview(reduction) = &sale.action else {
-        return Ok(see_other(&form.result_href(Some(progress.changed))));
+    let page = match &sale.action {
+        BulkAction::Preview(reduction) => {
+            let page = SalePage::new(desk, form, Vec::new()).await;
+            page.with_preview(desk, &sale.books, reduction, progress, is_outdated).await?
+        }
+        BulkAction::CountSales => SalePage::new(desk, form, Vec::new()).await.asking_to_end(desk, progress.changed),
+        BulkAction::Reduce(_) | BulkAction::End | BulkAction::Undo { .. } => {
+            return Ok(see_other(&form.result_href(Some(progress.changed))));
+        }
     };
-    let page = SalePage::new(desk, form, Vec::new()).await;
-    let page = page.with_preview(desk, &sale.books, reduction, progress, is_outdated).await?;
     Ok(page.show(StatusCode::OK))
 }

@@ -297,9 +297,10 @@ impl<'a> PromotionEditor<'a> {
         let (texts, words) = (self.desk.texts, self.desk.texts.desk_discounts());
         let preview = plan.map(|plan| match plan.changes.len() {
             0 => Preview { summary: words.nothing_to_reduce().into(), digest: String::new() },
-            books => {
-                Preview { summary: words.previewed(books as u64, texts.days(plan.terms.days)), digest: plan.digest() }
-            }
+            books => Preview {
+                summary: words.previewed(books as u64, books, texts.days(plan.terms.days)),
+                digest: plan.digest(),
+            },
         });
         let row = |(place, book)| Row::new(self.desk, book, plan.map(|plan| plan.decisions[place]));
         let title = words.sale_title().format(self.books.len() as u64);

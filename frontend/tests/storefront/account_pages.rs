@@ -30,8 +30,8 @@ async fn a_new_member_has_an_account_page_and_can_sign_out_and_in_again() {
     let made = browser.enters("/sign-up", &GOOD).await;
     let account = browser.follows(&made).await;
     assert!(account.body.contains("ada@example.org"));
-    let link = account.body.split("<a href=\"/account\">").nth(1).and_then(|rest| rest.split("</a>").next());
-    assert!(link.is_some_and(|link| link.ends_with(" Account")), "{link:?}");
+    let link = account.body.split(" href=\"/account\">").nth(1).and_then(|rest| rest.split("</a>").next());
+    assert!(link == Some("Account"), "{link:?}");
     assert_eq!(account.header("cache-control"), "private, no-store");
     let member = browser.cookie.clone();
     let out = browser.posts("/sign-out", &account, &[]).await;

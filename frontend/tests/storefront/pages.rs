@@ -58,7 +58,7 @@ async fn stock_and_prices_are_shown_as_text() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     for (id, stock, price) in
-        [(1, "In stock</span><input", "€10.00"), (4, "Last copy", "€8.00"), (5, "Sold out", "€12.50")]
+        [(1, "In stock for collection</span><input", "€10.00"), (4, "Last copy", "€8.00"), (5, "Sold out", "€12.50")]
     {
         let page = browser.opens(&format!("/books/{id}")).await;
         assert!(page.body.contains(stock) && page.body.contains(price), "{id}: {}", page.body);
@@ -276,7 +276,7 @@ async fn files_and_covers_may_be_kept_for_ever_under_their_own_address() {
     let home = stage.get("/").await.body;
     let addresses: Vec<&str> =
         home.split(['"', '\'']).filter(|text| text.starts_with("/static/") || text.starts_with("/covers/")).collect();
-    assert_eq!(addresses.len(), 12, "a style sheet, three scripts, an icon and seven covers: {addresses:?}");
+    assert_eq!(addresses.len(), 17, "a style sheet, three scripts, an icon and twelve covers: {addresses:?}");
     for address in addresses {
         let file = stage.get(address).await;
         assert_eq!(file.status, 200, "{address}");

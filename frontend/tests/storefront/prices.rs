@@ -60,7 +60,11 @@ async fn giver_sees_the_price_and_its_changes() {
     assert!(!own.body.contains("name=\"price\""), "the owner gives nothing: {}", own.body);
     let path = to_read(&own);
     let page = giver.opens(&path).await;
-    assert!(page.body.contains("€10.00") && page.body.contains("In stock</span><input"), "{}", page.body);
+    assert!(
+        page.body.contains("€10.00") && page.body.contains("In stock for collection</span><input"),
+        "{}",
+        page.body
+    );
     set_price(&stage, 1100).await;
     let gives = async |giver: &mut Browser<'_>, page: &Answer| {
         giver.posts(&path, page, &[("do", "give"), ("item", "1"), ("price", &page.field("price"))]).await

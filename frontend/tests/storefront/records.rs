@@ -94,15 +94,16 @@ async fn a_topic_shows_what_is_below_it_and_the_way_back() {
 
 #[actix_web::test]
 async fn the_first_page_shows_the_largest_topics_and_leads_to_all_of_them() {
-    // All topics except the first have two titles.
-    let books = (1..=49).map(|id| book(id, "A Book", &format!("topic {}", id / 2), 900, 1)).collect();
+    // Topics 1 to 12 have three titles, and the others fewer.
+    let topic = |id: u32| if id < 50 { id / 2 } else { id - 49 };
+    let books = (1..=61).map(|id| book(id, "A Book", &format!("topic {}", topic(id)), 900, 1)).collect();
     let stage = Stage::open_with(books).await;
     let mut browser = Browser::new(&stage);
     let (home, all) = (browser.opens("/").await.body, browser.opens("/topics").await.body);
-    let drawer = |topic: u32| format!("<li><a href=\"/topics/topic%20{topic}\">");
+    let tile = |topic: u32| format!("<li><a href=\"/topics/topic%20{topic}\">");
     assert!(home.contains("<a class=\"button quiet\" href=\"/topics\">All 25 categories</a>"), "{home}");
-    assert!(!home.contains(&drawer(0)) && (1..25).all(|topic| home.contains(&drawer(topic))), "{home}");
-    assert!((0..25).all(|topic| all.contains(&drawer(topic))), "{all}");
+    assert!((0..25).all(|topic| home.contains(&tile(topic)) == (1..=12).contains(&topic)), "{home}");
+    assert!((0..25).all(|topic| all.contains(&tile(topic))), "{all}");
 }
 
 #[actix_web::test]
@@ -144,7 +145,7 @@ async fn units_at_a_catalog_that_is_down_are_shown_as_held_at_the_other_branch()
         [(ItemId(1), held("catalogB")), (ItemId(2), held("catalogA")), (ItemId(3), held("the lost data of catalogB"))];
     stage.world.holders.lock().expect("no panic").extend(holders);
     assert!(
-        Browser::new(&stage).opens("/books/1").await.body.contains("In stock</span><input"),
+        Browser::new(&stage).opens("/books/1").await.body.contains("In stock for collection</span><input"),
         "another catalog's units count"
     );
     stage.stop("catalogB").await;

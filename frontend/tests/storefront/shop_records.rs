@@ -197,6 +197,11 @@ async fn edit_in_turn(seed: u64, rounds: usize, restarts: u128) {
             };
         }
         stage.world.set_objects(&merged(&replicas));
+        // An outdated replica poses as a quorum here. A frontend that has refreshed its pages from one in the background takes them
+        // for current until their next edit.
+        let mut retitled = PageForm::new(Action::Save, "");
+        retitled.set(PageField::Title, &format!("Picks {round}"));
+        stage.shops[0].pages.save(&PageId::from_seed("page"), &retitled).await.expect("saved");
         for shop in &stage.shops {
             assert!(shop.settings.refresh().await);
             let mut found = Records::new();

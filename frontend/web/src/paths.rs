@@ -1,7 +1,7 @@
 //! Which paths are pages, and which of those are only in English.
 
 /// The paths of pages. Errors below them are always pages, whatever the client accepts.
-pub(crate) const PATHS: [&str; 30] = [
+pub(crate) const PATHS: [&str; 31] = [
     "/pages",
     "/products",
     "/product",
@@ -25,6 +25,7 @@ pub(crate) const PATHS: [&str; 30] = [
     "/account",
     "/password",
     "/withdraw",
+    "/newsletter",
     "/about",
     "/shop",
     "/language",

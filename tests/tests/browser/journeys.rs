@@ -252,7 +252,7 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
     operator.types("form:has([value=difference]) [name=value]", "20").await;
     operator.clicks("form:has([value=difference]) button").await;
     operator.says("#for-sale dd", "21").await;
-    browser.says("#offer .stock", "In stock").await;
+    browser.says("#offer .stock", "In stock for collection").await;
     browser.keeps_picture("journey-restocked").await;
     assert_eq!(browser.errors().await, [""; 0]);
 }

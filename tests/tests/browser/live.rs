@@ -26,7 +26,7 @@ async fn the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_r
     browser.reloads().await;
     assert_eq!(browser.texts("form.buy").await, [""; 0], "a sold-out book has no form");
     shop.operator().puts("catalogB", 4, &json!({"delta": 20})).await.has_status(201);
-    browser.says("#offer .stock", "In stock").await;
+    browser.says("#offer .stock", "In stock for collection").await;
     buys_now(&browser).await;
     browser.says(".stamp", "Ordered").await;
     assert_eq!(browser.errors().await, [""; 0]);

@@ -21,7 +21,7 @@ async fn signs_up(service: &Service, email: &str) -> Answer {
 }
 
 async fn link(service: &Service, to: &str) -> String {
-    let (text, _) = text_and_files(&service.mail(to, "Please confirm our newsletter").await);
+    let (text, _) = text_and_files(&service.mail(to, "Please confirm your subscription").await);
     let origin = service.shop.url("frontend");
     text.lines().find_map(|line| line.strip_prefix(&origin)).expect("a link").to_owned()
 }
@@ -43,7 +43,7 @@ async fn listed(service: &Service) -> Vec<String> {
 async fn an_address_is_listed_only_between_its_confirmation_and_its_removal() {
     let service = start().await;
     let visitor = service.shop.customer();
-    visitor.opens("/books/1").await.has_text(&["New books and events, by email"]);
+    tests::assert_has(&visitor.opens("/books/1").await.text, &["New books and events, by email"]);
     signs_up(&service, "ada").await.has_status(422);
     signs_up(&service, "ada@gmial.com").await.has_status(422).has_text(&["spelled correctly"]);
     let first = signs_up(&service, " ada@example.org ").await;
@@ -62,7 +62,7 @@ async fn an_address_is_listed_only_between_its_confirmation_and_its_removal() {
     }
     signs_up(&service, "a.da+more@example.org").await.has_status(200);
     signs_up(&service, "bob@example.org").await;
-    service.mail("bob@example.org", "newsletter").await;
+    service.mail("bob@example.org", "subscription").await;
     tests::wait_until(tests::service::TASK_TIMEOUT, "the second mail", async || {
         if service.subjects(ADA).len() >= 2 { Ok(()) } else { Err(String::new()) }
     })
@@ -96,12 +96,9 @@ async fn a_tick_at_the_checkout_is_confirmed_and_found_by_a_data_request() {
     }
     service.posts_as_guest(200, &link(&service, ADA).await, &[]).await;
     assert_eq!(listed(&service).await, ["ada@example.org checkout"]);
-    assert!(service.subjects("bob@example.org").iter().all(|subject| !subject.contains("newsletter")));
+    assert!(service.subjects("bob@example.org").iter().all(|subject| !subject.contains("subscription")));
 
-    service
-        .desk
-        .wait_for_text("/desk/customers?q=Lovelace", &["ada@example.org has been on the newsletter’s list"])
-        .await;
+    service.desk.wait_for_text("/desk/customers?q=Lovelace", &["ada@example.org has been on the mailing list"]).await;
     let consent = service.posts(DESK, &[("what", "download"), ("email", ADA)]).await;
     tests::assert_has(&consent.text, &[ADA, "checkout"]);
 }

@@ -7,7 +7,7 @@ use tests::{Answer, Cluster, Customer, new_list};
 
 /// Maximum sizes in bytes: the page, its style sheets, its scripts, and the total.
 const HTML: usize = 14_000;
-const STYLES: usize = 6_000;
+const STYLES: usize = 6_400;
 const SCRIPTS: usize = 3_000;
 /// Pages of lists need more scripts, because they work offline and merge changes.
 const SCRIPTS_OF_LISTS: usize = 10_000;

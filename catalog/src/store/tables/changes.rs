@@ -2,6 +2,7 @@
 
 use super::{books, ledger};
 use domain::change::ChangePlace;
+use domain::promotion::Promotion;
 use domain::promotion::history::{Former, PriceChange};
 use domain::{ChangeKind, DAY_MS, ItemId, ItemState, OrderId, OrderNumber};
 use journal::ActorId;
@@ -9,7 +10,8 @@ use sql::{Data, Row, all, each, parsed, read_json, signed};
 use std::collections::{BTreeMap, BTreeSet};
 use stock::{ChangeRow, Op};
 use wire::change::ChangeQuery;
-use wire::promotion::PromotionChange;
+use wire::item::MAX_BOOKS;
+use wire::promotion::{FormerPromotionRequest, FormerPromotions, PromotionChange};
 
 const ADD: &str = "insert into change (item, at_ms, actor, seq, listed) values (?1, ?2, ?3, ?4, ?5)";
 const LISTED: &str = "select item, at_ms, actor, seq, body from change join journal using (actor, seq)
@@ -22,11 +24,12 @@ const OF_BOOK: &str = r#"select item, at_ms, actor, seq, body from change join j
     order by at_ms desc, actor desc, seq desc limit ?4"#;
 const SINCE: &str = "select at_ms, body from change join journal using (actor, seq)
     where item = ?1 and at_ms >= ?2 order by at_ms desc, actor desc, seq desc";
+const CHANGED_BOOKS: &str = "select distinct item from change where item > ?1 and at_ms >= ?2 order by item limit ?3";
 const EVERY: &str = "select item, at_ms, actor, seq, listed from change";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[ADD, LISTED, CONTAINING, OF_BOOK, SINCE, EVERY];
+pub(super) const STATEMENTS: &[&str] = &[ADD, LISTED, CONTAINING, OF_BOOK, SINCE, CHANGED_BOOKS, EVERY];
 
 /// The value for changes without a book.
 const NO_BOOK: i64 = -1;
@@ -89,26 +92,30 @@ pub(crate) fn price_changes(from: &dyn Data, item: ItemId, since_ms: u64) -> sql
     Ok(changes)
 }
 
-/// The changes that undo a bulk sale. A book whose promotion has been changed again since is left out.
-pub(crate) fn promotions_before(from: &dyn Data, items: &[ItemId], bulk: u64) -> sql::Result<Vec<PromotionChange>> {
+/// Some changes that undo a bulk sale. It looks at all books that were changed since, because one may have left its category.
+pub(crate) fn promotions_before(from: &dyn Data, request: &FormerPromotionRequest) -> sql::Result<FormerPromotions> {
     // The id is a time by a frontend's clock, which may be ahead of the catalogs'.
-    let since_ms = signed(bulk.saturating_sub(DAY_MS));
-    let sale_change = |op: Op| match op {
-        Op::Set { fields, provenance, .. } if fields.sale.is_some() => provenance,
-        _ => None,
-    };
+    let since_ms = signed(request.bulk.saturating_sub(DAY_MS));
+    let after = request.after.map_or(NO_BOOK, |item| item.0.into());
+    let items: Vec<ItemId> =
+        all(from, CHANGED_BOOKS, (after, since_ms, signed(MAX_BOOKS as u64)), item)?.into_iter().flatten().collect();
     let mut changes = Vec::new();
-    for &item in items {
+    for &item in &items {
         let entries = all(from, SINCE, (item.0, since_ms), |row: &Row<'_>| read_json::<Op>(row, "body"))?;
         let latest = entries.into_iter().filter_map(sale_change);
-        // A part that was sent twice may have changed the book twice.
-        let first = latest.take_while(|change| change.cause.way == ChangeKind::BulkSale(bulk)).last();
-        changes.extend(first.map(|first| {
-            let promotion = first.fields.and_then(|former| former.sale.flatten());
-            PromotionChange { item, promotion, unfixed_price: None }
-        }));
+        // A part that was sent twice may have changed the book twice. A book whose sale was changed again afterwards is left alone.
+        let first = latest.take_while(|(way, _)| *way == ChangeKind::BulkSale(request.bulk)).last();
+        changes.extend(first.map(|(_, promotion)| PromotionChange { item, promotion, unfixed_price: None }));
     }
-    Ok(changes)
+    Ok(FormerPromotions { changes, last: items.last().copied() })
+}
+
+/// Returns how an entry has changed a book's sale, and the sale before it. A new regular price alone also rewrites the prior price.
+fn sale_change(op: Op) -> Option<(ChangeKind, Option<Promotion>)> {
+    let Op::Set { fields, provenance: Some(provenance), .. } = op else { return None };
+    let former = provenance.fields.and_then(|former| former.sale.flatten());
+    let terms = |promotion: Promotion| (promotion.price, promotion.from_ms, promotion.until_ms);
+    (fields.sale?.map(terms) != former.map(terms)).then_some((provenance.cause.way, former))
 }
 
 /// The time of each book's last count, if that was since `since_ms`.

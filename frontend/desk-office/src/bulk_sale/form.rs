@@ -46,15 +46,18 @@ pub(super) enum Step {
     Save,
     End,
     Undo,
+    /// Counts the sales that [`Self::End`] would end.
+    Ask,
 }
 
 impl Step {
-    const fn name(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Preview => "preview",
             Self::Save => "save",
             Self::End => "end",
             Self::Undo => "undo",
+            Self::Ask => "ask",
         }
     }
 }
@@ -103,7 +106,7 @@ impl SaleForm {
         let choices: String = self.choices().into_iter().filter(|(_, value)| !value.is_empty()).map(pair).collect();
         let undo = if self.what == Step::Undo { self.undo.unwrap_or_default() } else { self.sale_id() };
         let count = books.map(|books| format!("&count={books}")).unwrap_or_default();
-        format!("{PATH}?done={}&undo={undo}{count}{choices}", self.what.name())
+        format!("{PATH}?done={}&key={}&undo={undo}{count}{choices}", self.what.name(), self.key)
     }
 
     pub(super) fn read(&self, desk: &Desk, settings: &ShopSettings) -> Result<(Scope, BulkAction), Vec<Error>> {
@@ -112,6 +115,7 @@ impl SaleForm {
         let action = match self.what {
             Step::Preview => BulkAction::Preview(self.read_reduction(desk, settings)?),
             Step::Save => BulkAction::Reduce(self.read_reduction(desk, settings)?),
+            Step::Ask => BulkAction::CountSales,
             Step::End => BulkAction::End,
             Step::Undo => BulkAction::Undo {
                 bulk: self.undo.ok_or_else(|| missing(""))?,

@@ -2,6 +2,7 @@
 
 use super::form::{SaleForm, Step};
 use crate::promotions::rows::Row;
+use crate::scope_form::{read_scope, scope_name};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
@@ -27,9 +28,17 @@ pub(super) struct SalePage<'a> {
     notice: Option<Notice>,
     /// The id of the bulk sale that the notice offers to undo.
     undo: Option<u64>,
+    /// The step that the notice offers to take. The page then has no other form.
+    next: Option<NextStep>,
     errors: Vec<Error>,
     fields: Fields,
     preview: Option<Preview>,
+}
+
+struct NextStep {
+    step: Step,
+    key: u64,
+    label: &'static str,
 }
 
 struct Preview {
@@ -66,6 +75,7 @@ impl<'a> SalePage<'a> {
             key: clock::now_ms(),
             notice: None,
             undo: None,
+            next: None,
             fields: Fields::new(desk.texts, form.fields(desk).await, &errors),
             errors,
             preview: None,
@@ -76,8 +86,13 @@ impl<'a> SalePage<'a> {
     pub(super) fn with_result(self, desk: &Desk) -> Self {
         let words = desk.texts.desk_discounts();
         let (notice, can_undo) = match (self.form.done, self.form.count) {
-            (None | Some(Step::Preview), _) => return self,
-            (Some(_), None) => (Notice::refusal(words.unfinished()), true),
+            (None | Some(Step::Preview | Step::Ask), _) => return self,
+            (Some(step), None) => {
+                // With its key, the rest joins the first part, and one undo takes back both.
+                let next = NextStep { step, key: self.form.key, label: desk.texts.desk_till().go_on() };
+                let notice = Some(Notice::refusal(words.unfinished()));
+                return Self { notice, undo: self.form.undo, next: Some(next), ..self };
+            }
             (Some(Step::Save), Some(books)) => (Notice::done(words.sale_saved().format(books)), true),
             (Some(Step::End), Some(0)) => (Notice::refusal(words.nothing_to_end()), false),
             (Some(Step::End), Some(books)) => (Notice::done(words.sale_ended().format(books)), true),
@@ -85,6 +100,17 @@ impl<'a> SalePage<'a> {
             (Some(Step::Undo), Some(books)) => (Notice::done(words.sale_undone().format(books)), false),
         };
         Self { notice: Some(notice), undo: self.form.undo.filter(|_| can_undo), ..self }
+    }
+
+    pub(super) fn asking_to_end(self, desk: &Desk, books: u32) -> Self {
+        let words = desk.texts.desk_discounts();
+        if books == 0 {
+            return Self { notice: Some(Notice::refusal(words.nothing_to_end())), ..self };
+        }
+        let scope = read_scope(&self.form.scope).map(|scope| scope_name(desk, &scope)).unwrap_or_default();
+        let notice = Notice::refusal(words.would_end(books.into(), desk.texts.number(books.into()), scope));
+        let next = NextStep { step: Step::End, key: self.key, label: words.end_them() };
+        Self { notice: Some(notice), next: Some(next), ..self }
     }
 
     pub(super) async fn with_preview(
@@ -98,6 +124,7 @@ impl<'a> SalePage<'a> {
         let (texts, words) = (desk.texts, desk.texts.desk_discounts());
         let remarks = [
             (totals.without_copies, words.without_copies()),
+            (totals.interrupted, words.many_interrupted()),
             (totals.capped, words.many_capped()),
             (totals.fixed, words.many_fixed()),
             (totals.without_saving, words.many_without_saving()),
@@ -108,7 +135,7 @@ impl<'a> SalePage<'a> {
         let preview = Preview {
             summary: match totals.changed {
                 0 => words.nothing_in_scope().into(),
-                books => words.previewed(books.into(), texts.days(reduction.terms.days)),
+                books => words.previewed(books.into(), texts.number(books.into()), texts.days(reduction.terms.days)),
             },
             remarks: remarks.map(|(books, sentence)| sentence.format(books.into())).collect(),
             replace_label: (totals.with_other_sale > 0)
@@ -150,7 +177,7 @@ pub(super) fn show_progress(
 ) -> HttpResponse {
     let words = desk.texts.desk_discounts();
     let title = match form.what {
-        Step::Preview => words.checking_prices(),
+        Step::Preview | Step::Ask => words.checking_prices(),
         Step::Save | Step::End | Step::Undo => words.changing_prices(),
     };
     let done = u64::from(progress.read);

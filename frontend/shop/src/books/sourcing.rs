@@ -78,7 +78,13 @@ impl Sourcing {
             let is_lasting = [Availability::Discontinued, Availability::NEVER_ORDERABLE].contains(&answer);
             (is_lasting || !self.is_list_outdated(supplier)).then_some(answer)
         };
-        let usual = settings.suppliers().first().filter(|_| settings.offers_sold_out());
+        // An outdated list promises nothing any more, but its "not available" still rules out the usual delivery time.
+        let was_unavailable = |supplier: &Supplier| {
+            let answer = self.list(supplier).zip(book.isbn.value).and_then(|(list, isbn)| list.availability(isbn));
+            answer.is_some_and(|answer| answer != Availability::Available)
+        };
+        let is_offered = settings.offers_sold_out() && !settings.suppliers().iter().any(was_unavailable);
+        let usual = settings.suppliers().first().filter(|_| is_offered);
         Source::new(book, settings.suppliers(), usual, listed, settings.today())
     }
 

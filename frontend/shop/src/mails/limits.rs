@@ -23,9 +23,9 @@ const LINKS_PER_MAILBOX: (u32, Duration) = (10, Duration::from_mins(10));
 /// Rate limits of requests for books: from one network address, and in all. They are not counted with the shop's mails about orders.
 const BOOK_REQUESTS_PER_ADDRESS: (u32, Duration) = (10, Duration::from_mins(30));
 const BOOK_REQUESTS: (u32, Duration) = (60, Duration::from_mins(10));
-/// Rate limits of sign-ups for the newsletter: from one network address, and in all.
+/// Rate limits of sign-ups for the newsletter without an order: from one network address, and in all.
 const SIGN_UPS_PER_ADDRESS: (u32, Duration) = (30, Duration::from_mins(10));
-const SIGN_UPS: (u32, Duration) = (200, Duration::from_mins(1));
+const SIGN_UPS: (u32, Duration) = (150, Duration::from_mins(10));
 /// Rate limit of the mails that ask one mailbox to confirm the newsletter.
 const SIGN_UPS_PER_MAILBOX: (u32, Duration) = (2, Duration::from_hours(24));
 
@@ -82,11 +82,14 @@ impl RecipientLimits {
         self.book_requests.take(&(), steady_ms)
     }
 
-    /// Counts a sign-up for the newsletter. Returns whether its mailbox may get another mail.
-    pub(crate) fn take_sign_up(&self, to: &Email, from: Address, steady_ms: u64) -> Result<bool, RateLimited> {
+    /// Counts a sign-up for the newsletter that comes without an order.
+    pub(crate) fn take_sign_up(&self, from: Address, steady_ms: u64) -> Result<(), RateLimited> {
         self.sign_ups_per_address.take_from(from, &from, steady_ms)?;
-        self.sign_ups.take(&(), steady_ms)?;
-        Ok(self.sign_ups_per_mailbox.take(&mailbox(to), steady_ms).is_ok())
+        self.sign_ups.take(&(), steady_ms)
+    }
+
+    pub(crate) fn take_consent_mail(&self, to: &Email, steady_ms: u64) -> Result<(), RateLimited> {
+        self.sign_ups_per_mailbox.take(&mailbox(to), steady_ms)
     }
 
     /// Counts a request for a link. Callers count it whether or not there is a link to send, so that the limit reveals nothing.

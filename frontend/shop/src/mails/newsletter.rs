@@ -10,6 +10,11 @@ use std::sync::Arc;
 use text::{Link, Texts};
 
 impl Mailer {
+    /// Applies the rate limits of the form on the website. The checkout has its own.
+    pub fn limit_sign_up(&self, from: Address) -> Result<(), RateLimited> {
+        self.limits.take_sign_up(from, clock::steady_ms())
+    }
+
     /// Mails the link in the background. A mailbox that has had its share gets nothing, and the visitor isn't told: that would reveal
     /// an earlier sign-up.
     pub fn ask_for_consent(
@@ -17,11 +22,11 @@ impl Mailer {
         subscribers: &Subscribers,
         settings: &ShopSettings,
         texts: Texts,
-        (email, form): (Email, SignUpForm),
-        from: Address,
-    ) -> Result<(), RateLimited> {
-        if !self.limits.take_sign_up(&email, from, clock::steady_ms())? {
-            return Ok(());
+        email: Email,
+        form: SignUpForm,
+    ) {
+        if self.limits.take_consent_mail(&email, clock::steady_ms()).is_err() {
+            return;
         }
         let sign_up = SignUp { email, at_ms: clock::now_ms(), form, language: texts.language.tag().into() };
         let words = texts.newsletter();
@@ -29,6 +34,5 @@ impl Mailer {
         let paragraphs = vec![words.mail_text(settings.name()), words.mail_ending().into()];
         let draft = Draft { paragraphs, ..Draft::new(settings, texts, words.mail_subject(), link) };
         self.send_link(draft.letter(sign_up.email.as_str()));
-        Ok(())
     }
 }

@@ -9,7 +9,6 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::account::Email;
 use serde::Deserialize;
 use serve::input::Form;
-use session::rate_limiter::RateLimited;
 use shop::Shop;
 use shop::people::customers::email;
 use shop::people::subscribers::{SignUpForm, Subscribers};
@@ -67,26 +66,23 @@ pub(super) async fn sign_up(shop: Data<Shop>, Form(form): Form<NewsletterForm>, 
         let error = Error::in_field("email", words.doubtful(address.as_str()));
         return Ok(page.refuse(StatusCode::UNPROCESSABLE_ENTITY, error));
     }
-    if ask_for_consent(&shop, &request, address.clone(), SignUpForm::Website).is_err() {
+    let from = visitor::address(&request);
+    if shop.orders.visitor_limits.take_recipient(from, &address).await.is_err()
+        || shop.mailer.limit_sign_up(from).is_err()
+    {
         return Ok(page.refuse(StatusCode::TOO_MANY_REQUESTS, Error::in_field("", words.too_many())));
     }
+    ask_for_consent(&shop, &request, address.clone(), SignUpForm::Website);
     let sent = dialog(&request, texts.orders().check_mail(), words.link_sent(address.as_str()));
     Ok(Dialog { back: Link::new(PATH, words.other_address()), ..sent }.show())
 }
 
 /// Mails the link to an address, if the shop offers a newsletter.
-pub(super) fn ask_for_consent(
-    shop: &Shop,
-    request: &HttpRequest,
-    email: Email,
-    form: SignUpForm,
-) -> Result<(), RateLimited> {
+pub(super) fn ask_for_consent(shop: &Shop, request: &HttpRequest, email: Email, form: SignUpForm) {
     let settings = shop.settings.current();
-    if !Subscribers::is_offered(&settings) {
-        return Ok(());
+    if Subscribers::is_offered(&settings) {
+        shop.mailer.ask_for_consent(&shop.people.subscribers, &settings, visitor::texts(request), email, form);
     }
-    let (texts, from) = (visitor::texts(request), visitor::address(request));
-    shop.mailer.ask_for_consent(&shop.people.subscribers, &settings, texts, (email, form), from)
 }
 
 fn question(request: &HttpRequest, email: &Email) -> Dialog {

@@ -17,7 +17,11 @@ pub(super) fn find(frame: &Frame, site: &own_pages::Site, query: &str) -> Vec<Li
         (true, "/orders", texts.layout().your_orders()),
     ];
     let built_in = built_in.into_iter().filter(|(exists, ..)| *exists).map(|(_, href, title)| Link::new(href, title));
-    built_in.chain(own).chain(frame.pages()).filter(|link| has_words(&link.label, query)).collect()
+    let mut links: Vec<Link> = built_in.chain(own).chain(frame.pages()).collect();
+    // An American shop calls them "Store hours".
+    let is_hours = |link: &Link| link.href == "#hours" && has_words(text::ENGLISH.layout().hours(), query);
+    links.retain(|link| has_words(&link.label, query) || is_hours(link));
+    links
 }
 
 /// Either word may have an ending that the other lacks, as in "gift card" and "Gift cards".

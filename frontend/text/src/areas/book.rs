@@ -10,7 +10,7 @@ texts! {
         few_left(left): en "Only {left} left", de "Nur noch {left} vorrätig";
         in_stock: en "In stock", de "Vorrätig";
         for_collection: en "In stock for collection", de "Vorrätig zur Abholung";
-        for_collection_or_delivery: en "In stock for collection or delivery", de "Vorrätig zur Abholung oder zum Versand";
+        for_collection_or_delivery: en "In stock for collection or delivery", de "Vorrätig – Abholung oder Versand";
         held_elsewhere: en "To be confirmed", de "Noch nicht bestätigt";
 
         see_order: en "View that order", de "Zu dieser Bestellung";

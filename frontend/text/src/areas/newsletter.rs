@@ -27,14 +27,14 @@ texts! {
             de "Es gab gerade zu viele Anmeldungen. Bitte versuchen Sie es später noch einmal.";
         not_offered: en "We aren’t taking sign-ups for a newsletter at the moment.", de "Zurzeit können Sie sich für keinen Newsletter eintragen.";
 
-        mail_subject: en "Please confirm our newsletter", de "Bitte bestätigen Sie unseren Newsletter";
+        mail_subject: en "Please confirm your subscription", de "Bitte bestätigen Sie Ihre Anmeldung zum Newsletter";
         mail_text(shop):
             en "Your address was entered for the newsletter of {shop}, with news about books and events. To receive it, please confirm within a week.",
             de "Ihre Adresse wurde für den Newsletter von {shop} mit Neuigkeiten zu Büchern und Veranstaltungen eingetragen. Bitte bestätigen Sie das innerhalb einer Woche.";
         mail_ending:
             en "If this wasn’t you, ignore this email. We haven’t saved your address for the newsletter.",
             de "Falls Sie das nicht waren, ignorieren Sie diese E-Mail. Wir haben Ihre Adresse nicht für den Newsletter gespeichert.";
-        confirm: en "Confirm the newsletter", de "Newsletter bestätigen";
+        confirm: en "Confirm your subscription", de "Anmeldung bestätigen";
         question(address):
             en "Would you like to get our news about books and events at {address}? You can unsubscribe at any time.",
             de "Möchten Sie unsere Neuigkeiten zu Büchern und Veranstaltungen an {address} erhalten? Sie können sich jederzeit abmelden.";
@@ -75,12 +75,12 @@ texts! {
         restored(address): en "{address} is back on the list.", de "{address} steht wieder in der Liste.";
         not_listed(address): en "{address} isn’t on the list.", de "{address} steht nicht in der Liste.";
         is_subscribed(address, day):
-            en "{address} has been on the newsletter’s list since {day}.",
-            de "{address} steht seit {day} in der Liste des Newsletters.";
+            en "{address} has been on the mailing list since {day}.",
+            de "{address} steht seit {day} im Verteiler.";
         download_consent: en "Download their consent", de "Einwilligung herunterladen";
         remove_from_list: en "Remove from the list", de "Aus der Liste entfernen";
         unknown:
-            en "The shop can’t check right now whether this person is on the newsletter’s list. Search again later.",
-            de "Ob diese Person in der Liste des Newsletters steht, lässt sich gerade nicht prüfen. Suchen Sie später noch einmal.";
+            en "The shop can’t check right now whether this person is on the mailing list. Search again later.",
+            de "Ob diese Person im Verteiler steht, lässt sich gerade nicht prüfen. Suchen Sie später noch einmal.";
     }
 }

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use wire::item::{ArchiveRequest, BookListPage, BookListRequest, SampleCounts};
 use wire::paths;
-use wire::promotion::{FormerPromotionRequest, PriorPriceRequest, PromotionChange, PromotionRequest};
+use wire::promotion::{FormerPromotionRequest, FormerPromotions, PriorPriceRequest, PromotionRequest};
 use wire::readiness::CatalogDetail;
 
 /// Maximum time to wait until all catalogs show a change, and the pause between two looks.
@@ -56,7 +56,7 @@ impl Catalogs {
     ///
     /// # Errors
     /// As [`Self::archive`].
-    pub async fn former_promotions(&self, request: &FormerPromotionRequest) -> Result<Vec<PromotionChange>, Problem> {
+    pub async fn former_promotions(&self, request: &FormerPromotionRequest) -> Result<FormerPromotions, Problem> {
         self.post_to_any(paths::FORMER_PROMOTIONS, request).await
     }
 

@@ -66,10 +66,28 @@ async fn a_category_is_previewed_reduced_ended_and_restored() {
     presses(&service, &replaced, "undo", &everything).await.has_text(&["Nothing was undone"]);
     assert_eq!(all_prices(&service).await, [1920, 500, 639, 1000, 199]);
 
-    let ended = presses(&service, &service.desk.opens(PATH).await, "end", &novels).await;
+    let question = presses(&service, &service.desk.opens(PATH).await, "ask", &novels).await;
+    let ended = presses(&service, question.has_text(&["novels: 3 books have a running"]), "end", &novels).await;
     assert_eq!(all_prices(&service).await, [2400, 1999, 799, 1000, 199]);
+    // The undo also finds a book that has left the category.
+    service.submits("/desk/books/1/edit", &[("topic", "classics")]).await;
     presses(&service, &ended, "undo", &novels).await.has_text(&["Undone for 3 books"]);
     assert_eq!(all_prices(&service).await, [1920, 500, 639, 1000, 199]);
+}
+
+#[tokio::test]
+async fn a_sale_is_extended_and_a_planned_one_is_undone_after_a_new_price() {
+    let service = start(&[FREE_PRICES]).await;
+    let [soon, later] = [2, 9].map(tests::special_orders::in_days);
+    let poetry = |day, value| [("scope", "topic:poetry"), ("percent", "50"), (day, value)];
+    presses(&service, &preview(&service, &poetry("last_day", &soon)).await, "save", &poetry("last_day", &soon)).await;
+    preview(&service, &poetry("last_day", &later)).await.has_text(&["1 book will be on sale"]);
+    let planned = [&poetry("first_day", &later)[..], &[("replace", "yes")]].concat();
+    let page = preview(&service, &planned).await;
+    let saved = presses(&service, page.has_text(&["That sale ends as soon as you save"]), "save", &planned).await;
+    service.submits("/desk/books/5", &[("key", "price"), ("what", "price"), ("value", "1.50")]).await;
+    presses(&service, &saved, "undo", &planned).await.has_text(&["Undone for 1 book"]);
+    assert_eq!(prices(&service, 5).await.0, 99);
 }
 
 #[tokio::test]

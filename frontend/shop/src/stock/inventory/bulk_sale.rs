@@ -10,9 +10,12 @@ use pricing::{PromotionDecision, PromotionTerms};
 use serde::{Deserialize, Serialize};
 use serve::clock;
 use wire::item::MAX_BOOKS;
-use wire::promotion::{FormerPromotionRequest, PromotionChange, PromotionRequest};
+use wire::promotion::{FormerPromotionRequest, FormerPromotions, PromotionChange, PromotionRequest};
 
 const _: () = assert!(own_pages::MAX_BOOKS <= MAX_BOOKS, "the books of a page are one part");
+
+/// A busy catalog has to write these within the timeout of one request, and purchases wait behind them.
+const BOOKS_PER_WRITE: usize = 100;
 
 pub enum SaleBooks {
     All,
@@ -33,6 +36,8 @@ pub enum BulkAction {
     /// Counts what [`Self::Reduce`] would do.
     Preview(Reduction),
     Reduce(Reduction),
+    /// Counts what [`Self::End`] would do.
+    CountSales,
     End,
     /// Brings back the promotions from before the bulk sale with this id. They get today's limit on discounts.
     Undo {
@@ -60,6 +65,8 @@ pub struct Progress {
     pub capped: u32,
     /// Those of the changed books of which the shop has no copy.
     pub without_copies: u32,
+    /// Those of the changed books whose running sale ends before the new one begins.
+    pub interrupted: u32,
     pub fixed: u32,
     pub without_saving: u32,
     /// The books that have another sale, whether or not it is replaced.
@@ -70,6 +77,12 @@ impl Reduction {
     /// Whether the book keeps a sale of its own.
     pub fn skips(&self, book: &ItemState, now_ms: u64) -> bool {
         !self.replaces_sales && self.terms.differs_from_own(book, now_ms)
+    }
+
+    fn count_all(&self, books: &[ItemState], now_ms: u64, progress: &mut Progress) {
+        for book in books {
+            self.count(book, now_ms, progress);
+        }
     }
 
     fn count(&self, book: &ItemState, now_ms: u64, progress: &mut Progress) {
@@ -83,6 +96,8 @@ impl Reduction {
         let is_changed = decision.promotion().is_some();
         add(&mut progress.changed, is_changed);
         add(&mut progress.without_copies, is_changed && book.count() == 0);
+        let is_later = decision.promotion().is_some_and(|promotion| promotion.from_ms.is_some());
+        add(&mut progress.interrupted, is_later && book.running_promotion(now_ms).is_some());
         match decision {
             PromotionDecision::Reduced(_) => (),
             PromotionDecision::Capped(_) => add(&mut progress.capped, true),
@@ -107,27 +122,39 @@ impl Inventory {
 
     /// Handles the next part of a bulk sale. Returns `None` if no book was left.
     pub async fn advance_sale(&self, sale: &BulkSale, mut progress: Progress) -> Result<Option<Progress>, Problem> {
+        if let BulkAction::Undo { bulk, limit } = sale.action {
+            return self.undo_part(sale, FormerPromotionRequest { bulk, after: progress.after }, limit, progress).await;
+        }
         let books = self.sale_books(&sale.books, progress.after).await?;
         let Some(last) = books.last() else { return Ok(None) };
         let now_ms = clock::now_ms();
-        let changes = match &sale.action {
-            BulkAction::Preview(_) => Vec::new(),
-            BulkAction::Reduce(reduction) => self.reductions(&books, reduction, now_ms).await?,
-            BulkAction::End => endings(&books, now_ms),
-            BulkAction::Undo { bulk, limit } => self.reversals(&books, *bulk, *limit).await?,
-        };
         match &sale.action {
-            BulkAction::Preview(reduction) | BulkAction::Reduce(reduction) => {
-                for book in &books {
-                    reduction.count(book, now_ms, &mut progress);
-                }
+            BulkAction::Preview(reduction) => reduction.count_all(&books, now_ms, &mut progress),
+            BulkAction::Reduce(reduction) => {
+                self.write_part(sale, self.reductions(&books, reduction, now_ms).await?).await?;
+                reduction.count_all(&books, now_ms, &mut progress);
             }
-            BulkAction::End | BulkAction::Undo { .. } => progress.changed = with_more(progress.changed, changes.len()),
-        }
-        if !changes.is_empty() {
-            self.send_promotions(&PromotionRequest { changes, by: sale.by.clone(), bulk: Some(sale.id) }).await?;
+            BulkAction::CountSales => progress.changed = with_more(progress.changed, endings(&books, now_ms).len()),
+            BulkAction::End => {
+                let changes = endings(&books, now_ms);
+                progress.changed = with_more(progress.changed, changes.len());
+                self.write_part(sale, changes).await?;
+            }
+            BulkAction::Undo { .. } => (),
         }
         Ok(Some(Progress { after: Some(last.id), read: with_more(progress.read, books.len()), ..progress }))
+    }
+
+    async fn write_part(&self, sale: &BulkSale, changes: Vec<PromotionChange>) -> Result<(), Problem> {
+        for changes in changes.chunks(BOOKS_PER_WRITE) {
+            self.send_promotions(&PromotionRequest {
+                changes: changes.to_vec(),
+                by: sale.by.clone(),
+                bulk: Some(sale.id),
+            })
+            .await?;
+        }
+        Ok(())
     }
 
     async fn reductions(
@@ -145,18 +172,20 @@ impl Inventory {
         Ok(books.iter().zip(decisions).filter_map(change).collect())
     }
 
-    async fn reversals(
+    async fn undo_part(
         &self,
-        books: &[ItemState],
-        bulk: u64,
+        sale: &BulkSale,
+        request: FormerPromotionRequest,
         limit: Option<SaleLimit>,
-    ) -> Result<Vec<PromotionChange>, Problem> {
-        let books = books.iter().map(|book| book.id).collect();
-        let mut changes = self.catalogs.former_promotions(&FormerPromotionRequest { books, bulk }).await?;
+        progress: Progress,
+    ) -> Result<Option<Progress>, Problem> {
+        let FormerPromotions { mut changes, last } = self.catalogs.former_promotions(&request).await?;
         for promotion in changes.iter_mut().filter_map(|change| change.promotion.as_mut()) {
             promotion.limit = limit;
         }
-        Ok(changes)
+        let changed = with_more(progress.changed, changes.len());
+        self.write_part(sale, changes).await?;
+        Ok(last.map(|last| Progress { after: Some(last), read: changed, changed, ..progress }))
     }
 }
 

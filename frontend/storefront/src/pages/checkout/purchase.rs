@@ -185,10 +185,8 @@ impl CheckoutVisit<'_> {
             Some(email) => self.shop.orders.make_findable(&order, email).await,
             None => false,
         };
-        if let Some(email) = email.filter(|_| !self.form.newsletter.is_empty())
-            && let Err(error) = ask_for_consent(self.shop, self.request, email, SignUpForm::Checkout)
-        {
-            tracing::warn!(%error, "a customer's sign-up for the newsletter was dropped");
+        if let Some(email) = email.filter(|_| !self.form.newsletter.is_empty()) {
+            ask_for_consent(self.shop, self.request, email, SignUpForm::Checkout);
         }
         let response = self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" }));
         forwarding::request(

@@ -46,9 +46,9 @@ texts! {
         current_sale: en "Current sale", de "Aktuelles Angebot";
         new_sale: en "New sale price", de "Neuer Angebotspreis";
         preview: en "Preview", de "Vorschau";
-        previewed(books, days):
-            en { One: "1 book will be on sale: {days}. Nothing is saved yet.", Other: "{books} books will be on sale: {days}. Nothing is saved yet." },
-            de { One: "1 Buch kommt ins Angebot: {days}. Noch ist nichts gespeichert.", Other: "{books} Bücher kommen ins Angebot: {days}. Noch ist nichts gespeichert." };
+        previewed(books, number, days):
+            en { One: "1 book will be on sale: {days}. Nothing is saved yet.", Other: "{number} books will be on sale: {days}. Nothing is saved yet." },
+            de { One: "1 Buch kommt ins Angebot: {days}. Noch ist nichts gespeichert.", Other: "{number} Bücher kommen ins Angebot: {days}. Noch ist nichts gespeichert." };
         nothing_to_reduce: en "None of these books can get this price. The list says why.", de "Keines dieser Bücher kann diesen Preis bekommen. Die Liste nennt den Grund.";
         save_promotion: en "Save the sale", de "Angebot speichern";
         end_promotion: en "End the sale", de "Angebot beenden";
@@ -64,7 +64,14 @@ texts! {
         sale_scope_hint:
             en "A category includes those below it. Books that you add later keep their regular price.",
             de "Zu einer Kategorie gehören auch ihre Unterkategorien. Bücher, die später dazukommen, behalten ihren regulären Preis.";
-        end_their_sales: en "End the sales of these books", de "Angebote dieser Bücher beenden";
+        end_their_sales: en "End the sales of these books…", de "Angebote dieser Bücher beenden …";
+        would_end(books, number, scope):
+            en { One: "{scope}: 1 book has a running or planned sale. End it?", Other: "{scope}: {number} books have a running or planned sale, including any that you reduced singly. End all of these?" },
+            de { One: "{scope}: 1 Buch hat ein laufendes oder geplantes Angebot. Beenden?", Other: "{scope}: {number} Bücher haben ein laufendes oder geplantes Angebot, einzeln reduzierte eingeschlossen. Alle beenden?" };
+        end_them: en "Yes, end the sales", de "Ja, Angebote beenden";
+        many_interrupted:
+            en { One: "1 of them is on sale now. That sale ends as soon as you save this one.", Other: "{n} of them are on sale now. Those sales end as soon as you save this one." },
+            de { One: "1 davon ist gerade reduziert. Dieses Angebot endet, sobald Sie das neue speichern.", Other: "{n} davon sind gerade reduziert. Diese Angebote enden, sobald Sie das neue speichern." };
         nothing_in_scope: en "No book would get this sale.", de "Kein Buch käme in dieses Angebot.";
         nothing_to_end: en "None of these books has a sale.", de "Keines dieser Bücher ist im Angebot.";
         without_copies:
@@ -92,11 +99,11 @@ texts! {
             en "{done} of {all} books are done. Please keep this page open.",
             de "{done} von {all} Büchern sind erledigt. Bitte lassen Sie diese Seite geöffnet.";
         interrupted:
-            en "The work was interrupted. It’s safe to continue.",
-            de "Die Arbeit wurde unterbrochen. Sie können sie gefahrlos fortsetzen.";
+            en "This was interrupted. It’s safe to continue.",
+            de "Der Vorgang wurde unterbrochen. Sie können ihn gefahrlos fortsetzen.";
         unfinished:
-            en "The work was stopped before its end, so only some prices may have changed. Repeat it to change the rest, or undo it.",
-            de "Die Arbeit wurde vorzeitig beendet, daher sind vielleicht nur manche Preise geändert. Wiederholen Sie sie für die übrigen, oder machen Sie sie rückgängig.";
+            en "This didn’t finish, so only some of the prices may have changed.",
+            de "Der Vorgang ist nicht fertig geworden. Vielleicht ist nur ein Teil der Preise geändert.";
         capped(percent): en "Fixed price: only {percent}% off", de "Preisgebunden: nur {percent} % Rabatt";
         fixed(price): en "Left out: it has a fixed price, and must cost at least {price}", de "Ausgelassen: preisgebunden, muss mindestens {price} kosten";
         no_saving: en "Left out: this isn’t below the regular price", de "Ausgelassen: nicht unter dem regulären Preis";

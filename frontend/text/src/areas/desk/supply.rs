@@ -162,8 +162,8 @@ texts! {
             de "Zu {orders} gibt es weder E-Mail-Adresse noch Telefonnummer.";
         offers_sold_out: en "Let customers order sold-out books", de "Ausverkaufte Bücher bestellbar machen";
         offers_sold_out_hint:
-            en "New books with an ISBN are offered with the delivery time of the first supplier below. A book’s own supplier setting and a wholesaler’s list come first. Used copies, other goods and limited editions stay sold out.",
-            de "Neue Bücher mit ISBN werden mit der Lieferzeit des ersten Lieferanten angeboten. Die Einstellung am Buch und die Liste eines Großhändlers haben Vorrang. Gebrauchte Exemplare, andere Waren und limitierte Ausgaben bleiben ausverkauft.";
+            en "New books with an ISBN are offered with the delivery time of the first supplier below. A book’s own supplier setting and a wholesaler’s list come first. Used copies, other goods and limited editions stay sold out, so mark signed books as “Only these copies”.",
+            de "Neue Bücher mit ISBN werden mit der Lieferzeit des ersten Lieferanten angeboten. Die Einstellung am Buch und die Liste eines Großhändlers haben Vorrang. Gebrauchte Exemplare, andere Waren und limitierte Ausgaben bleiben ausverkauft. Kennzeichnen Sie signierte Bücher daher mit „Nur diese Exemplare“.";
         needs_supplier:
             en "Add a supplier, so that the website can say when sold-out books will come.",
             de "Tragen Sie einen Lieferanten ein, damit der Shop sagen kann, wann ausverkaufte Bücher kommen.";
