@@ -8,8 +8,8 @@ use std::fs;
 pub(crate) const SETTINGS: [&str; 7] =
     ["FRONTEND_CACHE", "MOST_DATA_MIB", "SHOP_COUNTRY", "SHOP_CURRENCY", "SHOP_URL", "SUPERVISE", "RUST_LOG"];
 /// The settings that hold for one machine, beside those of PostgreSQL.
-const MACHINE_SETTINGS: [&str; 5] =
-    ["LIBRARY_API_URL", "SSL_CERT_DIR", "SSL_CERT_FILE", "STRIPE_API_URL", "XDG_DATA_DIRS"];
+const MACHINE_SETTINGS: [&str; 6] =
+    ["LIBRARY_API_URL", "SQUARE_API_URL", "SSL_CERT_DIR", "SSL_CERT_FILE", "STRIPE_API_URL", "XDG_DATA_DIRS"];
 
 /// Environment variables, by name.
 pub(crate) type Variables = BTreeMap<String, String>;

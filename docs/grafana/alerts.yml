@@ -73,6 +73,13 @@ groups:
           summary: "The off-site copy is 15 minutes behind."
           description: "The desk and `bookend status` show the cause."
 
+      - alert: BookendSquare
+        expr: max without (instance, replica) (frontend_alarms{kind="square"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The till's sales aren't arriving from Square."
+          description: "The desk and `bookend status` show the cause."
+
       - alert: BookendCertificate
         expr: max without (instance, replica) (frontend_alarms{kind="certificate"}) > 0
         labels: { severity: warning }

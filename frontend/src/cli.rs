@@ -57,6 +57,9 @@ struct Serve {
     /// For tests: the address of a program on this machine that simulates the library catalogues
     #[arg(long, env = "LIBRARY_API_URL", value_name = "URL")]
     library_api_url: Option<isbn_lookup::SimulationUrl>,
+    /// For tests: the address of a program on this machine that simulates Square
+    #[arg(long, env = "SQUARE_API_URL", value_name = "URL")]
+    square_api_url: Option<isbn_lookup::SimulationUrl>,
 }
 
 /// Runs the command in these arguments. The first argument is the name of the program.
@@ -72,7 +75,17 @@ pub fn execute(arguments: Vec<OsString>) -> Execution {
 async fn command(cli: Cli) -> Result<(), Fatal> {
     let Cli {
         shop,
-        command: Command::Serve(Serve { name, cache, currency, url, print_link, stripe_api_url, library_api_url }),
+        command:
+            Command::Serve(Serve {
+                name,
+                cache,
+                currency,
+                url,
+                print_link,
+                stripe_api_url,
+                library_api_url,
+                square_api_url,
+            }),
     } = cli;
     let currency = currency.filter(|sign| !sign.is_empty());
     let mut replica = shop.config(Tier::Frontend, &name)?;
@@ -99,6 +112,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
         public_ports: replica.roster.public_ports(),
         stripe_api,
         library_api_url,
+        square_api_url,
     };
     start::run(replica, settings, shop.env_cfg(), print_link).await
 }

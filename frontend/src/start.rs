@@ -59,6 +59,7 @@ pub struct Settings {
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
     pub library_api_url: Option<isbn_lookup::SimulationUrl>,
+    pub square_api_url: Option<isbn_lookup::SimulationUrl>,
 }
 
 /// Runs the frontend until it is stopped. The desk reads `env_cfg` to find new replicas.
@@ -188,8 +189,18 @@ pub fn bind(
     settings: Settings,
     listed: Option<watch::Receiver<View>>,
 ) -> Result<Frontend, ServeError> {
-    let Settings { cache, currency, url, certificate, is_public, renewer, public_ports, stripe_api, library_api_url } =
-        settings;
+    let Settings {
+        cache,
+        currency,
+        url,
+        certificate,
+        is_public,
+        renewer,
+        public_ports,
+        stripe_api,
+        library_api_url,
+        square_api_url,
+    } = settings;
     let readiness = Readiness::new(&member.name);
     let members: Vec<Member> =
         [&tiers.frontends, &tiers.catalogs, &tiers.orders, &tiers.carts].into_iter().flatten().cloned().collect();
@@ -217,6 +228,7 @@ pub fn bind(
         is_public,
         stripe_api,
         library_api_url,
+        square_api_url,
         paths: tiers.paths,
     };
     let shop = Arc::new(Shop::new(config, &secrets, &clients, caller.clone(), &readiness));

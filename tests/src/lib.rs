@@ -35,6 +35,7 @@ pub mod service;
 pub mod settings;
 mod shop;
 pub mod special_orders;
+pub mod square;
 pub mod till;
 pub mod trade;
 mod waiting;

@@ -94,6 +94,13 @@ provide_stripe_library() {
     provide_from_python stripe_library stripe $version
 }
 
+# The same for Square's library, in the release of the API version that crates/square names.
+provide_square_library() {
+    local version=46.1.0.20261118
+    export SQUARE_PYTHON=$TARGET/squareup-$version/bin/python
+    provide_from_python square_library squareup $version
+}
+
 provide_schemathesis() {
     local version=4.32.5
     export SCHEMATHESIS=$TARGET/schemathesis-$version/bin/st
@@ -124,6 +131,7 @@ provide_small_programs() {
     provide zbar "zbar-tools poppler-utils"
     provide fonts "fonts-noto-core fonts-noto-cjk"
     provide_stripe_library
+    provide_square_library
 }
 
 provide_programs() {

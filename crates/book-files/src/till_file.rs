@@ -62,6 +62,10 @@ impl TillTable {
         Ok(Self { table, system })
     }
 
+    pub fn is_from_square(&self) -> bool {
+        self.system.is_some_and(System::is_square)
+    }
+
     /// The name of each column, with its first value.
     pub fn samples(&self) -> impl Iterator<Item = (&str, String)> {
         let first_value = |place| self.table.column(place).find(|cell| !cell.is_empty()).unwrap_or_default();

@@ -66,12 +66,17 @@ pub enum Note {
     BulkSaleEnded(String),
     #[error("Undid a change of the sales for: {0}.")]
     BulkSaleUndone(String),
-    #[error("Downloaded the newsletter's list. Addresses: {0}.")]
+    #[error("Downloaded the mailing list. Addresses: {0}.")]
     SubscribersDownloaded(usize),
-    #[error("Removed an address from the newsletter's list.")]
+    #[error("Removed an address from the mailing list.")]
     SubscriberRemoved,
-    #[error("Put a removed address back on the newsletter's list.")]
+    #[error("Put a removed address back on the mailing list.")]
     SubscriberRestored,
+    /// The name of the location.
+    #[error("Saved a token for Square's location {0}.")]
+    SquareLinked(String),
+    #[error("Switched off the link to Square.")]
+    SquareUnlinked,
     /// The end of the card's code, and its value.
     #[error("Issued the gift card ending in {0} for {1}.")]
     CardIssued(String, String),

@@ -22,6 +22,12 @@ const CACHE_TIME: Duration = Duration::from_hours(24);
 #[derive(Clone, Debug)]
 pub struct SimulationUrl(Url);
 
+impl SimulationUrl {
+    pub fn origin(&self) -> String {
+        self.0.origin().ascii_serialization()
+    }
+}
+
 impl std::str::FromStr for SimulationUrl {
     type Err = &'static str;
 
@@ -54,9 +60,7 @@ pub struct Libraries {
 impl Libraries {
     /// Does not connect.
     pub fn new(simulation: Option<&SimulationUrl>) -> Self {
-        let service = |official: &str| {
-            Service::new(simulation.map_or(official.into(), |url| url.0.origin().ascii_serialization()))
-        };
+        let service = |official: &str| Service::new(simulation.map_or(official.into(), SimulationUrl::origin));
         Self {
             dnb: service("https://services.dnb.de"),
             open_library: service("https://openlibrary.org"),

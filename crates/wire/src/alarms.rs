@@ -37,12 +37,13 @@ pub enum AlarmKind {
     VisitorLimit,
     /// `webhook_url` does not take the changes of orders.
     Webhook,
+    Square,
     /// A gift card has paid more than its value.
     OverdrawnCard,
 }
 
 impl AlarmKind {
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 17] = [
         Self::ReplicaDown,
         Self::StrandedUnits,
         Self::Disk,
@@ -58,6 +59,7 @@ impl AlarmKind {
         Self::Offsite,
         Self::VisitorLimit,
         Self::Webhook,
+        Self::Square,
         Self::OverdrawnCard,
     ];
 
@@ -79,6 +81,7 @@ impl AlarmKind {
             Self::Offsite => "offsite",
             Self::VisitorLimit => "visitor_limit",
             Self::Webhook => "webhook",
+            Self::Square => "square",
             Self::OverdrawnCard => "overdrawn_card",
         }
     }

@@ -222,7 +222,10 @@ async fn import(
         bad: file.faults.len(),
         bad_rows: file.faults.iter().take(MAX_BAD_ROWS).map(bad_row).collect(),
         unread_columns: file.rows.unread.clone(),
-        left_out: left_out(ENGLISH, &file.rows),
+        left_out: left_out(ENGLISH, &file.rows)
+            .into_iter()
+            .chain((file.linked_lines > 0).then(|| ENGLISH.desk_square().linked_lines(file.linked_lines)))
+            .collect(),
         needs_from: file.begin_ms.is_none(),
         next: next.map(|next| next.to_string()),
     };

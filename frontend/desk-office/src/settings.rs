@@ -13,6 +13,7 @@ mod page;
 mod payments;
 pub(crate) mod rates;
 mod shop_fields;
+pub(crate) mod square;
 mod stripe;
 mod stripe_key;
 mod submission;

@@ -1,7 +1,7 @@
 //! `/desk/till`: the open questions about a till's sales, and the way to import more. `shop::till` explains the import.
 
 pub(crate) mod answers;
-mod choices;
+pub mod choices;
 pub(crate) mod export;
 pub(crate) mod import;
 mod preview;
@@ -18,7 +18,7 @@ use domain::{MINUTE_MS, OrderNumber};
 use futures::{StreamExt as _, future, stream};
 use questions::Group;
 use serve::clock;
-use shop::till::{OpenQuestion, TillState};
+use shop::till::{OpenQuestion, TillState, link};
 use std::collections::BTreeSet;
 use text::Link;
 use web::page::{private_page, see_other};
@@ -62,6 +62,8 @@ impl From<Notice> for Report {
 #[derive(Default)]
 pub(crate) struct Status {
     pub(crate) age: Option<String>,
+    /// The last contact with Square, if the shop has the link.
+    pub(crate) contact: Option<String>,
     pub(crate) is_unfinished: bool,
     pub(crate) questions: u64,
     /// The import that can be undone, and when it was.
@@ -77,10 +79,21 @@ impl Status {
         };
         Self {
             age: state.last_import.and_then(|last| last.newest_line_ms).map(age),
+            contact: desk.shop.square.last_state().current().map(|(_, status)| describe_contact(desk, &status)),
             is_unfinished: state.last_import.is_some_and(|last| last.is_unfinished),
             batch: state.last_import.and_then(|last| last.batch).map(|batch| (batch.at_ms, moment(batch.at_ms))),
             questions: state.questions().len() as u64,
         }
+    }
+}
+
+/// Returns the sentence about the link's last contact with Square.
+pub fn describe_contact(desk: &Desk, status: &link::Status) -> String {
+    let words = desk.texts.desk_square();
+    match (status.contact_ms, &status.failure) {
+        (Some(at_ms), _) => words.last_contact(desk.texts.moment(at_ms, desk.settings().zone()).shown),
+        (None, Some(_)) => words.unavailable().into(),
+        (None, None) => words.no_contact().into(),
     }
 }
 

@@ -43,6 +43,7 @@ struct TodayPage {
     checklist: Option<Checklist>,
     /// How old the till's last imported sale is.
     till_age: Option<String>,
+    square_contact: Option<String>,
     welcome: Option<Welcome>,
 }
 
@@ -128,6 +129,7 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         sold_out: sold_out.unwrap_or_default(),
         checklist,
         till_age: till.age,
+        square_contact: till.contact,
         welcome: Welcome::new(&desk),
     };
     private_page(StatusCode::OK, &page)

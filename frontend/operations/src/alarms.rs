@@ -297,6 +297,7 @@ impl Alarms {
             is_offsite_unconfirmed: self.offsite.is_unconfirmed(),
             payment: state.statuses().filter_map(|status| status.payment).min(),
             webhook: state.statuses().filter_map(|status| status.webhook).min(),
+            square: self.shop.square.last_state().alarm(clock::now_ms()),
             unpaid_stock: state.unpaid_stock,
             shared_address: state.statuses().filter_map(|status| status.shared_address).min(),
             has_refused_visitor: state.statuses().any(|status| status.has_refused_visitor),

@@ -16,7 +16,7 @@ pub(super) struct Secret {
     pub(super) recipient: Option<Setting>,
 }
 
-pub(super) const SECRETS: [Secret; 3] = [
+pub(super) const SECRETS: [Secret; 4] = [
     Secret {
         setting: Setting::SmtpPassword,
         item: "smtp_password_sealed",
@@ -27,6 +27,12 @@ pub(super) const SECRETS: [Secret; 3] = [
         setting: Setting::StripeKey,
         item: "stripe_key_sealed",
         context: "bookend frontend stripe key v1",
+        recipient: None,
+    },
+    Secret {
+        setting: Setting::SquareToken,
+        item: "square_token_sealed",
+        context: "bookend frontend square token v1",
         recipient: None,
     },
     Secret {

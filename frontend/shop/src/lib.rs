@@ -25,6 +25,7 @@ use std::sync::Arc;
 /// The services of each group, and what they share.
 pub struct Shop {
     pub till: till::Till,
+    pub square: Arc<till::link::SquareLink>,
     pub upload_answers: common::upload_answers::UploadAnswers,
     pub buying: buying::BuyingServices,
     pub orders: Arc<orders::OrderService>,

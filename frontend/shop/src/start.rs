@@ -41,6 +41,7 @@ use crate::system::health::ReplicaHealth;
 use crate::system::restore_notice::RestoreNotice;
 use crate::system::served_by::ServedBy;
 use crate::till::Till;
+use crate::till::link::SquareLink;
 use cluster::{Member, Paths, ReplicaName, Secrets};
 use covers::PngCovers;
 use lists::{Links, Lists};
@@ -86,6 +87,7 @@ pub struct ShopConfig {
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
     pub library_api_url: Option<isbn_lookup::SimulationUrl>,
+    pub square_api_url: Option<isbn_lookup::SimulationUrl>,
     /// The layout of the data directory.
     pub paths: Paths,
 }
@@ -165,8 +167,10 @@ impl Shop {
         let sign_outs = SignOuts::open(config.name.clone(), config.frontends, config.sign_outs, caller, census.clone());
         let members = if secrets.encrypt { config.members } else { Vec::new() };
         let health = ReplicaHealth::new(config.name.clone(), members, clients.clone());
+        let till = Till::new(counter.clone(), store);
         Self {
-            till: Till::new(counter.clone(), store),
+            square: Arc::new(SquareLink::new(till.clone(), config.square_api_url.as_ref(), &config.name)),
+            till,
             upload_answers: UploadAnswers::new(store),
             buying: BuyingServices {
                 carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
@@ -184,16 +188,7 @@ impl Shop {
             stock: StockServices { inventory, on_order, purchasing, unrecognised: UnrecognisedBooks::new(store) },
             mailer,
             people: people_services(store, &settings, secrets, readiness, sign_outs),
-            books: BookServices {
-                browse,
-                imports: Imports::new(Arc::clone(catalogs)),
-                publishers: Publishers::new(store),
-                sourcing,
-                libraries: isbn_lookup::Libraries::new(config.library_api_url.as_ref()),
-                png_covers: PngCovers::default(),
-                watchers: Watchers::new(MAX_WATCHERS, readiness.clone()),
-                feed_ids: Uuid::new_v5(&Uuid::NAMESPACE_OID, secrets.cluster.to_string().as_bytes()),
-            },
+            books: book_services(store, clients, secrets, readiness, browse, sourcing, config.library_api_url.as_ref()),
             system: SystemServices { health, census, served_by: ServedBy::new(config.name.as_str()), restore },
             pages: PageStore::new(store, Arc::clone(catalogs), Arc::clone(&settings), secret),
             settings,
@@ -215,12 +210,34 @@ impl Shop {
         task::spawn(async move { shop.people.staff.sign_outs.keep_current().await });
         task::spawn(Arc::clone(&self.orders).run_outbox());
         task::spawn(self.till.clone().keep_finishing());
+        task::spawn(Arc::clone(&self.square).keep_fetching());
         task::spawn(
             self.stock.inventory.clone().keep_sales_lawful(Arc::clone(&self.settings), Arc::clone(&self.currency)),
         );
         task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.stock.on_order.clone()));
         task::spawn(self.books.sourcing.clone().keep_lists_current(Arc::clone(&self.buying.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());
+    }
+}
+
+fn book_services(
+    store: &Store,
+    clients: &Clients,
+    secrets: &Secrets,
+    readiness: &Readiness,
+    browse: Browse,
+    sourcing: Sourcing,
+    library_api_url: Option<&isbn_lookup::SimulationUrl>,
+) -> BookServices {
+    BookServices {
+        browse,
+        imports: Imports::new(Arc::clone(&clients.catalogs)),
+        publishers: Publishers::new(store),
+        sourcing,
+        libraries: isbn_lookup::Libraries::new(library_api_url),
+        png_covers: PngCovers::default(),
+        watchers: Watchers::new(MAX_WATCHERS, readiness.clone()),
+        feed_ids: Uuid::new_v5(&Uuid::NAMESPACE_OID, secrets.cluster.to_string().as_bytes()),
     }
 }
 

@@ -6,6 +6,8 @@
 //! 3. `import` sells the clear lines, each as a counter sale of its own. The doubtful ones become questions.
 //! 4. `answers` judges a question anew whenever it is shown, because a delivery or a count may have changed the doubt.
 //!
+//! `link` is a second source of lines: it fetches them from Square, and `fetched` imports them.
+//!
 //! **Each line counts once.** The id of a line's order is derived from its key, so the order itself is the proof that the line was
 //! imported. A restore that loses the order gives the copy back too, and the next import sells it again. Lines that made no order
 //! are remembered in the cart tier (`records`), which backups include. Every step can be repeated, so nothing has to be cleaned up
@@ -13,8 +15,10 @@
 
 mod answers;
 mod facts;
+mod fetched;
 mod files;
 mod import;
+pub mod link;
 mod records;
 mod same_receipt;
 mod undo;
@@ -35,6 +39,7 @@ use domain::order::{Order, Purchase};
 use domain::sale::{Basket, QuoteLine};
 use domain::till::TillLine;
 use domain::{Buyer, Fulfilment, ItemState, OperatorName, OrderId, Problem, Quantity};
+use link::LinkRecords;
 use records::Records;
 use session::Seen;
 use std::collections::BTreeMap;
@@ -59,11 +64,17 @@ pub struct Till {
     counter: Counter,
     records: Records,
     answers: UploadAnswers,
+    link: LinkRecords,
 }
 
 impl Till {
     pub(crate) fn new(counter: Counter, store: &Store) -> Self {
-        Self { counter, records: Records::new(store), answers: UploadAnswers::new(store) }
+        Self {
+            counter,
+            records: Records::new(store),
+            answers: UploadAnswers::new(store),
+            link: LinkRecords::new(store),
+        }
     }
 
     /// Returns the last import and the open questions, as they were stored.
@@ -138,7 +149,8 @@ impl Till {
     pub(crate) async fn keep_finishing(self) {
         loop {
             tokio::time::sleep(FINISH_INTERVAL).await;
-            if self.state().await.is_ok_and(|state| state.last_import.is_some()) {
+            let has_link = !self.link.last().periods.is_empty();
+            if has_link || self.state().await.is_ok_and(|state| state.last_import.is_some()) {
                 self.finish_sales().await;
             }
         }

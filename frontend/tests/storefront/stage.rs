@@ -115,6 +115,7 @@ pub(crate) fn frontend_settings(cache: CacheMode) -> Settings {
         public_ports: Vec::new(),
         stripe_api: payments::stripe::StripeApi::official(),
         library_api_url: None,
+        square_api_url: None,
     }
 }
 

@@ -120,6 +120,7 @@ fn frontend_flags(variables: &[(String, String)]) -> Vec<String> {
         let flag = match name.as_str() {
             online::API_URL => "--stripe-api-url",
             "LIBRARY_API_URL" => "--library-api-url",
+            crate::square::API_URL => "--square-api-url",
             "SHOP_CURRENCY" => "--currency",
             _ => panic!("{name} needs a shop with processes: move this test to tests/tests/shop"),
         };

@@ -26,6 +26,7 @@ mod retire;
 mod secrets;
 mod shop_backups;
 mod special_orders;
+mod square;
 mod till;
 mod updates;
 

@@ -1,17 +1,18 @@
-//! A week in a shop that imports its till's sales, against a model of what is really on the shelves.
+//! A week in a shop that imports its till's sales, from files or through the link to Square, against a model of what is really on the shelves.
 
 use domain::calendar::Zone;
 use domain::{DAY_MS, HOUR_MS, Isbn, MINUTE_MS};
 use rand::rngs::SmallRng;
 use rand::{RngExt as _, SeedableRng as _};
 use reqwest::Method;
-use serde_json::json;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::time::UNIX_EPOCH;
 use tests::commands::{back_up, beside, restore, succeeds};
 use tests::desk::at_desk;
 use tests::service::{Service, TASK_TIMEOUT, until_status};
+use tests::square::{self, Fault, SquareDouble};
 use tests::till::{LONG_AGO, PAGE, Question, SQUARE, import, square_row};
 use tests::{ApiClient, Cluster, Customer, ShiftedClock, assert_has, wait_until};
 
@@ -33,6 +34,10 @@ struct Week<'a> {
     service: &'a Service,
     api: ApiClient<'a>,
     clock: &'a ShiftedClock,
+    /// `None` in a shop that imports files.
+    square: Option<&'a SquareDouble>,
+    /// The orders that Square has not heard of yet.
+    offline: Vec<Value>,
     rng: SmallRng,
     now_ms: u64,
     /// The copies that are really on the shelf, by book.
@@ -55,13 +60,48 @@ impl Week<'_> {
 
     /// Rings copies up at the till, and returns the receipt.
     fn ring_up(&mut self, book: usize, copies: i64) -> String {
+        self.ring_up_all(&[(book, copies)])
+    }
+
+    fn ring_up_all(&mut self, books: &[(usize, i64)]) -> String {
         let receipt = format!("R{}", self.rows.len());
-        let on_shelf = self.shelves.entry(book).or_default();
-        *on_shelf = on_shelf.checked_add_signed(-copies).expect("a copy on the shelf");
-        let rows =
-            square_row(self.now_ms, &receipt, &isbn(book), copies) + &square_row(self.now_ms, &receipt, "COFFEE", 1);
-        self.rows.push((self.now_ms, rows));
+        for (book, copies) in books {
+            let on_shelf = self.shelves.entry(*book).or_default();
+            *on_shelf = on_shelf.checked_add_signed(-copies).expect("a copy on the shelf");
+        }
+        let codes: Vec<_> = books.iter().map(|(book, copies)| (isbn(*book), *copies)).collect();
+        let articles: Vec<_> = codes.iter().map(|(code, copies)| (&**code, *copies)).chain([("COFFEE", 1)]).collect();
+        let rows = articles.iter().map(|(code, copies)| square_row(self.now_ms, &receipt, code, *copies));
+        self.rows.push((self.now_ms, rows.collect()));
+        if let Some(square) = self.square {
+            let order = square::order(&receipt, self.now_ms, &articles);
+            match self.rng.random_range(0..4) {
+                0 => self.offline.push(order),
+                // Square first shows a ticket with other lines.
+                1 => {
+                    square.put(square::open_ticket(&receipt, self.now_ms, &[(&isbn(1), 3)]), self.now_ms);
+                    self.offline.push(order);
+                }
+                _ => square.put(order, self.now_ms),
+            }
+        }
         receipt
+    }
+
+    /// Lets the link fetch, perhaps in vain.
+    async fn fetch_with_faults(&mut self, square: &SquareDouble, desk: &Customer) {
+        let faults = [Fault::RateLimit, Fault::ExpiredCursor, Fault::Outage];
+        square.state().faults.extend(faults.get(self.rng.random_range(0..6)));
+        square::fetch(desk).await;
+    }
+
+    /// Brings the till online, and fetches everything.
+    async fn fetch_all(&mut self, square: &SquareDouble, desk: &Customer) {
+        for order in self.offline.drain(..) {
+            square.put(order, self.now_ms);
+        }
+        square.state().faults = [Fault::ExpiredCursor].into();
+        square::fetch(desk).await;
     }
 
     fn file_since(&self, since_ms: u64) -> String {
@@ -92,6 +132,9 @@ impl Week<'_> {
                     self.api.send(Method::POST, &format!("/books/{book}/counts"), &key, &count).await
                 })
                 .await;
+            }
+            18 if self.square.is_some() && self.shelves[&BOOKS] > 0 => {
+                drop(self.ring_up_all(&[(book, -1), (BOOKS, 1)]))
             }
             18 => drop(self.ring_up(book, -1)),
             _ => {
@@ -164,12 +207,22 @@ impl Week<'_> {
             self.ring_up(BOOKS, 1);
         }
         let file = format!("{SQUARE}{}", self.file_since(0));
-        let request = tokio::spawn(self.api.request(Method::PUT, "/till-sales").body(file).send());
+        let before = self.stock(BOOKS).await;
+        let request = if let Some(square) = self.square {
+            self.offline.drain(..).for_each(|order| square.put(order, self.now_ms));
+            square.state().faults.clear();
+            self.set_clock(self.now_ms + 5 * MINUTE_MS);
+            None
+        } else {
+            Some(tokio::spawn(self.api.request(Method::PUT, "/till-sales").body(file).send()))
+        };
         let shop = &self.service.shop;
         let left = async || shop.get("catalogA", &format!("/item/{BOOKS}")).await.integer("/item/0/count");
-        let has_begun = async || (left().await < SIGNED_COPIES).then_some(()).ok_or_else(String::new);
+        let has_begun = async || (left().await < before).then_some(()).ok_or_else(String::new);
         wait_until(TASK_TIMEOUT, "the import has begun", has_begun).await;
         shop.kill("frontend").await;
+        assert!(left().await > 10, "the import had ended");
+        let Some(request) = request else { return shop.restart("frontend").await };
         request.await.expect("no panic").expect_err("the import was killed");
         shop.restart("frontend").await;
         assert!(self.stock(BOOKS).await > 10, "the import had ended");
@@ -178,7 +231,7 @@ impl Week<'_> {
 }
 
 /// Plays a week with this many events each day, and a restore. Returns how often each answer was given.
-async fn assert_exact_after_a_week(events: u64) -> BTreeMap<&'static str, u32> {
+async fn assert_exact_after_a_week(events: u64, square: Option<&SquareDouble>) -> BTreeMap<&'static str, u32> {
     let clock = ShiftedClock::new(0).expect("a clock");
     let shelves: BTreeMap<usize, u64> = (1..BOOKS).map(|book| (book, 3)).chain([(BOOKS, SIGNED_COPIES)]).collect();
     let mut stock = String::from("id,isbn,title,topic,price,units\n");
@@ -186,18 +239,38 @@ async fn assert_exact_after_a_week(events: u64) -> BTreeMap<&'static str, u32> {
         writeln!(stock, "{book},{},Book {book},novels,10,{copies}", isbn(*book)).expect("written");
     }
     let builder = Cluster::pairs().carts(1).in_files().clock(&clock);
+    let builder = square.into_iter().fold(builder, |builder, square| builder.variable(square::API_URL, &square.url));
     let service = Service::start_with_settings(builder, &stock, &[("time_zone", "UTC")]).await;
     let (shop, api) = (&service.shop, ApiClient::new(&service, "Till", "manager").await);
     let rng = SmallRng::seed_from_u64(SEED);
-    let (rows, twins, open_orders, answers) = Default::default();
-    let mut week =
-        Week { service: &service, api, clock: &clock, rng, now_ms: 0, shelves, rows, twins, open_orders, answers };
+    let (rows, twins, open_orders, answers, offline) = Default::default();
+    let mut week = Week {
+        service: &service,
+        api,
+        clock: &clock,
+        square,
+        offline,
+        rng,
+        now_ms: 0,
+        shelves,
+        rows,
+        twins,
+        open_orders,
+        answers,
+    };
 
     let first_ms = Zone::UTC.end_ms(Zone::UTC.day(real_ms()));
+    if let Some(square) = square {
+        square.state().page_size = Some(3);
+        square::switch_on(&service.desk, square::LOCATION, real_ms()).await.has_status(303);
+    }
     for day in 0..7 {
         let midnight_ms = first_ms + day * DAY_MS;
         for step in 0..events {
             week.set_clock(midnight_ms + (9 * 60 + step * 30) * MINUTE_MS);
+            if let Some(square) = square {
+                week.fetch_with_faults(square, &at_desk(shop, "Ann").await).await;
+            }
             week.act().await;
         }
         week.set_clock(week.now_ms + 30 * MINUTE_MS);
@@ -209,11 +282,26 @@ async fn assert_exact_after_a_week(events: u64) -> BTreeMap<&'static str, u32> {
         }
         // Some questions stay open overnight.
         if day % 2 == 0 && day > 0 {
+            if let Some(square) = square {
+                week.fetch_all(square, &desk).await;
+            }
             week.answer(&desk).await;
             week.assert_exact().await;
         }
     }
 
+    if let Some(square) = square {
+        let backup = back_up(shop).await;
+        week.ring_up(BOOKS, 1);
+        week.fetch_all(square, &at_desk(shop, "Ann").await).await;
+        week.assert_exact().await;
+        shop.closes().await;
+        restore(shop, &[&backup]).await;
+        week.set_clock(week.now_ms + 30 * MINUTE_MS);
+        shop.opens().await;
+        week.assert_exact().await;
+        return week.answers;
+    }
     // The restore loses the last import, which the command repeats with the whole week.
     let backup = back_up(shop).await;
     week.ring_up(BOOKS, 1);
@@ -232,12 +320,24 @@ async fn assert_exact_after_a_week(events: u64) -> BTreeMap<&'static str, u32> {
 
 #[tokio::test]
 async fn after_a_week_and_a_restore_the_stock_is_exact() {
-    let answers = Box::pin(assert_exact_after_a_week(6)).await;
+    let answers = Box::pin(assert_exact_after_a_week(6, None)).await;
     assert!(answers.len() >= 3, "seed {SEED} leads to few kinds of questions: {answers:?}");
 }
 
 #[tokio::test]
 async fn after_a_week_and_a_restore_the_stock_is_exact_at_full_bounds() {
-    let answers = Box::pin(assert_exact_after_a_week(18)).await;
+    let answers = Box::pin(assert_exact_after_a_week(18, None)).await;
     assert!(answers.len() >= 6, "seed {SEED} leaves out a kind of question: {answers:?}");
+}
+
+#[tokio::test]
+async fn after_a_week_through_the_link_the_stock_is_exact() {
+    let answers = Box::pin(assert_exact_after_a_week(8, Some(&SquareDouble::start()))).await;
+    assert!(answers.len() >= 3, "seed {SEED} leads to few kinds of questions: {answers:?}");
+}
+
+#[tokio::test]
+async fn after_a_week_through_the_link_the_stock_is_exact_at_full_bounds() {
+    let answers = Box::pin(assert_exact_after_a_week(18, Some(&SquareDouble::start()))).await;
+    assert!(answers.len() >= 5, "seed {SEED} leaves out a kind of question: {answers:?}");
 }

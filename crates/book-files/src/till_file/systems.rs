@@ -184,6 +184,10 @@ impl System {
         ALL.into_iter().find(fits)
     }
 
+    pub(super) fn is_square(&self) -> bool {
+        self.marks == SQUARE.marks && self.receipt == SQUARE.receipt
+    }
+
     /// Other tills have a column for the type of a row too, but other words in it.
     pub(super) fn has_its_rows(&self, table: &PlainTable) -> bool {
         position(&table.header, self.row_type)

@@ -1,6 +1,8 @@
 //! The routes of the settings, staff and API tokens.
 
-use crate::settings::{self, backups, checklist, guarantee, index, legal, offsite, rates, test_mail, zip_table};
+use crate::settings::{
+    self, backups, checklist, guarantee, index, legal, offsite, rates, square, test_mail, zip_table,
+};
 use crate::staff::{self, tokens};
 use ::settings::SettingsSection;
 use desk::endpoint::{DeskEndpoint, page_at};
@@ -27,6 +29,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .read(index::show)
             .post(settings::change)
             .example("token=x&name=Bookend"),
+        page_at(square::PATH).read(square::show).post(square::change).example("token=x&what=fetch"),
         page_at(rates::PATH)
             .body_up_to(settings::FORM_BYTES)
             .read(rates::show)

@@ -11,6 +11,7 @@ use settings::accepted_payments::HANDOVERS;
 use settings::{Setting, SettingsForm, SettingsSection, ShopSettings, payment_method};
 use shop::people::accounts::staff::{self, Role};
 use shop::people::accounts::tokens;
+use shop::till::link::SquareLink;
 use text::{Texts, countries};
 
 /// Maximum names in a line.
@@ -24,7 +25,7 @@ struct IndexPage {
     notice: Option<Notice>,
     checklist: Checklist,
     /// The title and the rows of each card.
-    groups: [(&'static str, [IndexRow; 6]); 2],
+    groups: [(&'static str, Vec<IndexRow>); 2],
     advanced: [IndexRow; 4],
 }
 
@@ -57,7 +58,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
         }
     };
     let page = |id, href, icon, title, state| IndexRow { id, href, icon, title, state, warning: None };
-    let shop = [
+    let shop = vec![
         section(SettingsSection::Shop, Some(Icon::Shop)),
         page(
             "appearance",
@@ -71,13 +72,16 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
         section(SettingsSection::Mail, Some(Icon::Mail)),
         page("backups", "/desk/settings/backups", Some(Icon::Shield), texts.desk_backups().title(), backups(&desk)),
     ];
-    let selling = [
+    let square = texts.desk_square();
+    let square_state = if SquareLink::is_on(&settings) { square.on() } else { square.off() };
+    let selling = vec![
         section(SettingsSection::Payment, Some(Icon::Card)),
         section(SettingsSection::Delivery, Some(Icon::Truck)),
         section(SettingsSection::Orders, Some(Icon::Bag)),
         section(SettingsSection::Tax, Some(Icon::Percent)),
         section(SettingsSection::Suppliers, Some(Icon::Parcel)),
         section(SettingsSection::Books, Some(Icon::Book)),
+        page("square", super::square::PATH, Some(Icon::Receipt), square.title(), square_state.into()),
     ];
     let token_names = names(texts, tokens::all(&desk.shop).into_iter().map(|token| token.name.to_string()));
     let advanced = [

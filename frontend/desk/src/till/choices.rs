@@ -86,11 +86,11 @@ pub(super) fn date_order_field(texts: Texts, date: &str, chosen: Option<DateOrde
 }
 
 /// The value of the field for the beginning.
-pub(super) fn begin_text(zone: &Zone, begin_ms: u64) -> String {
+pub fn begin_text(zone: &Zone, begin_ms: u64) -> String {
     zone.local_time(begin_ms).strftime("%Y-%m-%dT%H:%M").to_string()
 }
 
-pub(super) fn begin_field(texts: Texts, value: String) -> Field {
+pub fn begin_field(texts: Texts, value: String) -> Field {
     let words = texts.desk_till();
     let field = Field::new(BEGIN, words.begin()).with_control(Control::Input("datetime-local"));
     Field { hint: words.begin_hint().into(), value, is_required: true, ..field }

@@ -65,6 +65,7 @@ pub(super) fn left_out(texts: Texts, zone: &Zone, file: &TillFile, tally: Tally)
         .map(|begin_ms| words.left_out(tally.early, texts.moment(begin_ms, zone).shown));
     early
         .into_iter()
+        .chain((file.linked_lines > 0).then(|| texts.desk_square().linked_lines(file.linked_lines)))
         .chain(postponed)
         .chain((!file.faults.is_empty()).then(|| words.bad_rows(file.faults.len() as u64)))
         .collect()

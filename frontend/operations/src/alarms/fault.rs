@@ -66,6 +66,8 @@ pub(super) enum Fault {
     Webhook(CallFailure),
     /// So many gift cards have paid more than their value.
     OverdrawnCards(u64),
+    /// The sales of the till don't arrive.
+    Square(shop::till::link::Failure),
 }
 
 /// The address of a machine; `None` if the shop has only one.
@@ -112,6 +114,7 @@ impl Fault {
             Self::VisitorLimit => AlarmKind::VisitorLimit,
             Self::Connections { .. } => AlarmKind::Connections,
             Self::Webhook(_) => AlarmKind::Webhook,
+            Self::Square(_) => AlarmKind::Square,
             Self::OverdrawnCards(_) => AlarmKind::OverdrawnCard,
         }
     }

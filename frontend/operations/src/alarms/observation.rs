@@ -33,6 +33,7 @@ pub(super) struct Observation {
     pub(super) is_offsite_unconfirmed: bool,
     pub(super) payment: Option<PaymentFault>,
     pub(super) webhook: Option<CallFailure>,
+    pub(super) square: Option<shop::till::link::Failure>,
     /// `None` while it can't be measured.
     pub(super) unpaid_stock: Option<UnpaidStock>,
     pub(super) shared_address: Option<IpAddr>,
@@ -107,6 +108,7 @@ impl Observation {
         faults.extend(self.certificate_fault());
         faults.extend(self.payment.map(Fault::Payment));
         faults.extend(self.webhook.map(Fault::Webhook));
+        faults.extend(self.square.clone().map(Fault::Square));
         faults.extend((self.overdrawn_cards > 0).then_some(Fault::OverdrawnCards(self.overdrawn_cards)));
         faults.extend(self.unpaid_stock.and_then(UnpaidStock::fault));
         faults.extend(self.shared_address.map(Fault::SharedAddress));
@@ -129,7 +131,7 @@ impl Observation {
             Fault::Disk { replicas: names, .. } | Fault::Certificate { frontends: names, .. } => is_silent(names),
             Fault::Stranded { .. } | Fault::OverdrawnCards(_) => !self.in_tier(Tier::Catalog).any(Replica::answers),
             // Their settings are in the cart tier.
-            Fault::Mail(_) | Fault::Payment(_) | Fault::Webhook(_) => self.stops_carts(),
+            Fault::Mail(_) | Fault::Payment(_) | Fault::Webhook(_) | Fault::Square(_) => self.stops_carts(),
             Fault::UnpaidOrders { .. } => self.unpaid_stock.is_none(),
             Fault::Offsite(_) => self.is_offsite_unconfirmed,
             Fault::Connections { frontends } => is_silent(frontends),

@@ -97,6 +97,7 @@ fn title(texts: Texts, fault: &Fault) -> String {
         Fault::VisitorLimit => words.visitor_limit().into(),
         Fault::Connections { .. } => words.connections().into(),
         Fault::Webhook(_) => words.webhook().into(),
+        Fault::Square(_) => texts.desk_square().alarm().into(),
         Fault::OverdrawnCards(_) => texts.desk_gift_cards().alarm().into(),
     }
 }
@@ -247,6 +248,7 @@ impl Writer<'_> {
             Fault::VisitorLimit => words.visitor_limit_text().into(),
             Fault::Connections { .. } => words.connections_text(fault.subject()),
             Fault::Webhook(failure) => words.webhook_text(failure.describe(self.texts)),
+            Fault::Square(failure) => failure.describe(self.texts),
             Fault::OverdrawnCards(count) => self.texts.desk_gift_cards().alarm_text(count),
         }
     }
@@ -274,6 +276,7 @@ impl Writer<'_> {
             Fault::VisitorLimit => words.visitor_limit_action(),
             Fault::Connections { .. } => words.connections_action(),
             Fault::Webhook(_) => words.webhook_action(),
+            Fault::Square(_) => self.texts.desk_square().alarm_action(),
             Fault::OverdrawnCards(_) => self.texts.desk_gift_cards().alarm_action(),
         }
     }
@@ -288,6 +291,7 @@ impl Writer<'_> {
             Fault::Payment(PaymentFault::BadKey | PaymentFault::AccountRefuses) => {
                 Some(Link::new(Setting::StripeKey.href(), self.texts.desk_online().check_key()))
             }
+            Fault::Square(_) => Some(Link::new("/desk/settings/square", self.texts.desk_square().open_settings())),
             Fault::UnpaidOrders { .. } => Some(Link::new(UNPAID_ORDERS_PAGE, self.texts.alarms().show_unpaid_orders())),
             Fault::VisitorLimit => Some(Link::new(Setting::UnpaidCopies.href(), self.texts.alarms().change_limit())),
             Fault::Replica { .. }

@@ -11,7 +11,11 @@ pub(crate) async fn save_internal_setting(
     text: String,
 ) -> Result<(), Problem> {
     let form = SettingsForm { texts: [(setting, text)].into(), ..SettingsForm::default() };
-    match settings.save(&form, currency, ENGLISH).await {
+    save_form(settings, currency, &form).await
+}
+
+pub(crate) async fn save_form(settings: &SettingsStore, currency: &str, form: &SettingsForm) -> Result<(), Problem> {
+    match settings.save(form, currency, ENGLISH).await {
         Ok(_) => Ok(()),
         Err(SaveError::Store(error)) => Err(error.into()),
         Err(SaveError::Refused(..)) => {

@@ -62,29 +62,36 @@ impl Till {
     }
 
     pub(super) async fn history(&self, lines: &[&TillLine]) -> Result<History, Problem> {
-        let days: BTreeSet<Date> = lines.iter().filter_map(|line| day_of(&line.key)).collect();
+        let zone = self.counter.orders.settings.current().zone().clone();
+        // A ticket at Square may be paid long after the day in its key.
+        let days = lines.iter().flat_map(|line| day_of(&line.key).into_iter().chain([zone.day(line.at_ms)]));
+        let days: BTreeSet<Date> = days.collect();
         let around = |margin: i32| -> BTreeSet<Date> {
             days.iter().flat_map(|day| (-margin..=margin).map(|offset| add_days(*day, offset))).collect()
         };
         // Another line may be matched with the same order.
         let marks = self.records.marks(around(i32::from(LATE_DAYS) + 1)).await?;
-        let open = lines.iter().filter(|line| marks.open_copies(line) > 0);
-        let till_sales = self.sales(&open.map(|line| marks.ticket(&line.key)).collect::<Vec<_>>()).await?;
+        let open: Vec<_> =
+            lines.iter().filter(|line| marks.open_copies(line) > 0).map(|line| marks.ticket(&line.key)).collect();
+        let till_sales = self.sales(&open).await?;
 
-        let zone = self.counter.orders.settings.current().zone().clone();
         let mut scanned_sales = Vec::new();
-        for run in Vec::from_iter(around(1)).chunk_by(|day, next| add_days(*day, 1) == *next) {
-            scanned_sales.extend(self.scanned_sales(zone.start_ms(run[0]), zone.end_ms(run[run.len() - 1])).await?);
+        let periods: Vec<(u64, u64)> = Vec::from_iter(around(1))
+            .chunk_by(|day, next| add_days(*day, 1) == *next)
+            .map(|run| (zone.start_ms(run[0]), zone.end_ms(run[run.len() - 1])))
+            .collect();
+        for (from_ms, until_ms) in periods {
+            scanned_sales.extend(self.sales_of(Buyer::counter(), from_ms, until_ms).await?);
         }
         Ok(History { marks, till_sales, scanned_sales })
     }
 
-    /// Returns the counter sales of a period that did not come from a till's file, and perhaps some earlier ones.
-    async fn scanned_sales(&self, from_ms: u64, until_ms: u64) -> Result<Vec<Order>, Problem> {
+    /// Returns the scanned sales or the till's sales of a period, and perhaps some earlier ones.
+    pub(super) async fn sales_of(&self, buyer: Buyer, from_ms: u64, until_ms: u64) -> Result<Vec<Order>, Problem> {
         let mut sales = Vec::new();
         let mut after = Some(ListPosition(until_ms, OrderId(Uuid::nil())));
         while after.is_some_and(|ListPosition(at_ms, _)| at_ms >= from_ms) {
-            let part = self.counter.orders.reader.by_buyer(Buyer::counter(), after, PAGE_SIZE).await?;
+            let part = self.counter.orders.reader.by_buyer(buyer.clone(), after, PAGE_SIZE).await?;
             sales.extend(part.receipts.into_iter().map(|receipt| receipt.order));
             after = part.next;
         }
@@ -93,11 +100,9 @@ impl Till {
 
     pub(super) async fn books(&self, history: &History, lines: &[&TillLine]) -> Result<Books, Problem> {
         let counter = &self.counter;
-        let codes: BTreeSet<&str> = lines.iter().flat_map(|line| line.codes()).collect();
-        let look_up = |code: &str| {
-            let code = code.to_owned();
-            async move { counter.orders.browse.by_code(&code).await.map(|found| (code, found.items())) }
-        };
+        let codes: BTreeSet<String> = lines.iter().flat_map(|line| line.codes()).map(Into::into).collect();
+        let look_up =
+            |code: String| async move { counter.orders.browse.by_code(&code).await.map(|found| (code, found.items())) };
         let by_code: BTreeMap<String, Vec<ItemId>> =
             stream::iter(codes).map(look_up).buffered(CONCURRENCY).try_collect().await?;
         let names: BTreeSet<String> = lines.iter().filter_map(|line| line.bare_name()).map(Into::into).collect();

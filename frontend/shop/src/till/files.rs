@@ -41,6 +41,8 @@ pub struct TillFile {
     /// The oldest first.
     pub lines: Vec<TillLine>,
     pub faults: Vec<(u64, RowFault)>,
+    /// The number of lines that are left out, because the link to Square brings them.
+    pub linked_lines: u64,
 }
 
 impl Till {
@@ -69,7 +71,14 @@ impl Till {
         let options = RowOptions { zone: settings.zone(), currency, is_tax_added, date_order, now_ms: clock::now_ms() };
         let mut rows = table.row_filter(&columns, settings.today());
         self.answers.apply(&mut rows, &choices.rows).await?;
-        let TillLines { mut lines, voided, faults } = table.lines(&columns, &rows, &options);
+        let TillLines { mut lines, mut voided, faults } = table.lines(&columns, &rows, &options);
+        let all_lines = lines.len();
+        if table.is_from_square() {
+            let link = self.link.certain().await?;
+            voided.retain(|line| !link.covers(line));
+            lines = self.without_linked(lines, &link).await?;
+        }
+        let linked_lines = (all_lines - lines.len()) as u64;
         lines.extend(self.reversals(&lines, &voided, &state.questions).await?);
         lines.sort_by_key(|line| line.at_ms);
         let begin_ms = choices.begin_ms.or(layout.map(|layout| layout.begin_ms));
@@ -83,6 +92,7 @@ impl Till {
             rows,
             lines,
             faults,
+            linked_lines,
         }))
     }
 }

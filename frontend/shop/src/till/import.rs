@@ -3,15 +3,16 @@
 //! A long file takes several requests. Each says where the next one begins. The file itself is not stored.
 
 use super::facts::{Books, History};
-use super::records::{Batch, Layout, MAX_QUESTIONS, Mark, Ticket, TillState};
+use super::records::{Batch, Layout, MAX_QUESTIONS, Mark, Question, Ticket, TillState};
 use super::same_receipt::Stamp;
 use super::{CONCURRENT_SALES, PART_LINES, TIME_LIMIT, Till, TillFile};
 use domain::till::TillLine;
 use domain::{ItemId, OperatorName, Problem};
-use futures::{StreamExt as _, future, stream};
+use futures::{StreamExt as _, stream};
 use order_rules::till::{Clarifications, Doubt, Verdict};
 use serde::{Deserialize, Serialize};
 use serve::clock;
+use std::collections::BTreeMap;
 use std::time::Instant;
 
 /// What an import does with a line.
@@ -67,12 +68,12 @@ pub struct ImportPart {
     pub next: Option<usize>,
 }
 
-struct Plan {
+pub(super) struct Plan {
     /// With the keys under which they count.
-    lines: Vec<TillLine>,
-    history: History,
+    pub(super) lines: Vec<TillLine>,
+    pub(super) history: History,
     books: Books,
-    outcomes: Vec<LineOutcome>,
+    pub(super) outcomes: Vec<LineOutcome>,
     /// How many further questions there is room for.
     room: usize,
 }
@@ -88,6 +89,16 @@ impl Till {
         let mut lines = lines.to_vec();
         let history =
             self.settle_keys(lines.iter_mut().filter(|line| line.until_ms >= begin_ms).collect(), &questions).await?;
+        self.judge_lines(lines, history, &questions, begin_ms).await
+    }
+
+    pub(super) async fn judge_lines(
+        &self,
+        lines: Vec<TillLine>,
+        history: History,
+        questions: &BTreeMap<String, Question>,
+        begin_ms: u64,
+    ) -> Result<Plan, Problem> {
         let mut new: Vec<&TillLine> = lines.iter().filter(|line| line.until_ms >= begin_ms).collect();
         let is_new =
             |line: &TillLine| !questions.contains_key(&line.key) && self.open_copies(&history, line) == line.copies;
@@ -203,9 +214,10 @@ impl Till {
     }
 
     /// Makes the planned sales until the time is up, and returns the outcomes of the lines up to there.
-    async fn sell_lines(&self, plan: &Plan, by: &OperatorName) -> Vec<LineOutcome> {
+    pub(super) async fn sell_lines(&self, plan: &Plan, by: &OperatorName) -> Vec<LineOutcome> {
         let began = Instant::now();
-        let record = async |(line, outcome): (&TillLine, &LineOutcome)| {
+        let record = |place: usize| async move {
+            let (line, outcome) = (&plan.lines[place], &plan.outcomes[place]);
             let LineOutcome::Sale(item) = outcome else { return outcome.clone() };
             let ticket = plan.history.marks.ticket(&line.key);
             match Box::pin(self.sell(&ticket, line, &plan.books.facts.offers[item].book, by)).await {
@@ -217,8 +229,8 @@ impl Till {
                 }
             }
         };
-        let in_time = stream::iter(plan.lines.iter().zip(&plan.outcomes))
-            .take_while(|_| future::ready(began.elapsed() < TIME_LIMIT));
+        let in_time =
+            stream::iter((0..plan.lines.len()).map_while(|place| (began.elapsed() < TIME_LIMIT).then_some(place)));
         in_time.map(record).buffered(CONCURRENT_SALES).collect().await
     }
 

@@ -30,6 +30,7 @@ pub(crate) mod plans;
 pub(crate) mod reports;
 pub(crate) mod scan;
 pub(crate) mod settings;
+pub(crate) mod square;
 pub(crate) mod stripe;
 pub(crate) mod supply;
 pub(crate) mod system;

@@ -61,15 +61,13 @@ wording! {
         BulkSaleSaved(books, percent): de "Angebot mit {percent} % Rabatt gespeichert für: {books}.";
         BulkSaleEnded(books): de "Angebote beendet für: {books}.";
         BulkSaleUndone(books): de "Änderung der Angebote rückgängig gemacht für: {books}.";
-        SubscribersDownloaded(count):
-            en "Downloaded the newsletter’s list. Addresses: {count}.",
-            de "Liste des Newsletters heruntergeladen. Adressen: {count}.";
-        SubscriberRemoved:
-            en "Removed an address from the newsletter’s list.",
-            de "Eine Adresse aus der Liste des Newsletters entfernt.";
-        SubscriberRestored:
-            en "Put a removed address back on the newsletter’s list.",
-            de "Eine entfernte Adresse wieder in die Liste des Newsletters aufgenommen.";
+        SubscribersDownloaded(count): de "Verteiler heruntergeladen. Adressen: {count}.";
+        SubscriberRemoved: de "Eine Adresse aus dem Verteiler entfernt.";
+        SubscriberRestored: de "Eine entfernte Adresse wieder in den Verteiler aufgenommen.";
+        SquareLinked(location):
+            en "Saved a token for the Square location {location}.",
+            de "Token für den Square-Standort {location} gespeichert.";
+        SquareUnlinked: de "Verbindung zu Square ausgeschaltet.";
         DiscountGiven(order): en "Gave a discount on order {order}.", de "Rabatt auf die Bestellung {order} gewährt.";
         ClockConfirmed:
             en "Confirmed the date after the server’s clock jumped.",

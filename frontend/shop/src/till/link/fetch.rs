@@ -1,0 +1,135 @@
+//! One fetch: reads the orders that have changed, page by page, and imports their lines.
+
+use super::{Failure, Period, SquareLink, Status};
+use crate::till::fetched::Settlement;
+use domain::Problem;
+use domain::till::TillLine;
+use serde_json::Value;
+use serve::clock;
+use square::{Amounts, SquareError, SquareLine, UnreadableOrder};
+use std::collections::BTreeSet;
+
+/// Cursors that may expire in one fetch. The search begins again where it has got to.
+const MAX_RESTARTS: usize = 5;
+
+#[derive(Debug, thiserror::Error)]
+pub(super) enum FetchError {
+    #[error(transparent)]
+    Square(#[from] SquareError),
+    #[error(transparent)]
+    Shop(#[from] Problem),
+}
+
+pub(super) struct Fetch<'a> {
+    pub(super) link: &'a SquareLink,
+    pub(super) token: &'a str,
+    pub(super) amounts: Amounts<'a>,
+    pub(super) period: &'a Period,
+    pub(super) status: &'a mut Status,
+    /// The earliest change of an order that has to be read again. The checkpoint doesn't pass it.
+    pub(super) unsettled_ms: Option<u64>,
+    /// Why some orders are unsettled.
+    pub(super) failure: Option<Failure>,
+}
+
+/// A line that this frontend has not dealt with yet, and the last change of its order.
+type NewLine = (SquareLine, u64);
+
+impl Fetch<'_> {
+    pub(super) async fn run(&mut self, mut since_ms: u64) -> Result<(), FetchError> {
+        let (mut cursor, mut reached_ms, mut restarts) = (None::<String>, since_ms, 0);
+        loop {
+            let page = self.link.square.orders(self.token, &self.period.location_id, since_ms, cursor.as_deref()).await;
+            let page = match page {
+                Err(SquareError::Cursor) if restarts < MAX_RESTARTS => {
+                    (cursor, since_ms, restarts) = (None, reached_ms, restarts + 1);
+                    continue;
+                }
+                page => page?,
+            };
+            self.import(&page.orders, reached_ms).await?;
+            reached_ms = page.orders.iter().filter_map(SquareLine::updated_ms).fold(reached_ms, u64::max);
+            let checkpoint_ms = self.status.checkpoint_ms.max(reached_ms.min(clock::now_ms()));
+            self.status.checkpoint_ms = checkpoint_ms.min(self.unsettled_ms.unwrap_or(u64::MAX));
+            cursor = page.cursor.filter(|cursor| !cursor.is_empty());
+            if cursor.is_none() {
+                return Ok(());
+            }
+            // Other frontends see from this that the fetch goes on.
+            self.status.tried_ms = clock::now_ms();
+            self.link.till.link.save_status(self.status).await?;
+        }
+    }
+
+    /// None of the orders was changed before `since_ms`.
+    async fn import(&mut self, orders: &[Value], since_ms: u64) -> Result<(), FetchError> {
+        let new = self.new_lines(orders, since_ms);
+        let (cancelled, valid) = self.with_codes(new).await?;
+        let (mut lines, mut times): (Vec<TillLine>, Vec<u64>) = valid.into_iter().unzip();
+        let cancellations = self.link.till.cancellations(cancelled).await?;
+        times.extend(cancellations.iter().map(|_| since_ms));
+        lines.extend(cancellations);
+        if lines.is_empty() {
+            return Ok(());
+        }
+        let keys: Vec<String> = lines.iter().map(|line| line.key.clone()).collect();
+        let settlements = Box::pin(self.link.till.import_fetched(lines, self.period.begin_ms)).await?;
+        for ((key, updated_ms), settlement) in keys.into_iter().zip(times).zip(settlements) {
+            match settlement {
+                Settlement::Done => self.link.settled.insert(key, ()),
+                Settlement::Failed => self.leave(updated_ms, Failure::Unavailable),
+                Settlement::TooManyQuestions => self.leave(updated_ms, Failure::TooManyQuestions),
+            }
+        }
+        Ok(())
+    }
+
+    fn new_lines(&mut self, orders: &[Value], since_ms: u64) -> Vec<NewLine> {
+        let (mut new, mut keys) = (Vec::new(), BTreeSet::new());
+        for order in orders {
+            let updated_ms = SquareLine::updated_ms(order).unwrap_or(since_ms);
+            match SquareLine::from_order(order, self.amounts) {
+                Ok(lines) => new.extend(lines.into_iter().map(|line| (line, updated_ms))),
+                Err(error) => self.leave(updated_ms, Failure::Unreadable(error.to_string())),
+            }
+        }
+        new.retain(|(one, _)| {
+            let is_settled = !one.is_cancelled && self.link.settled.contains_key(&one.line.key);
+            !is_settled && self.period.begin_ms <= one.line.at_ms && keys.insert(one.line.key.clone())
+        });
+        new.sort_by_key(|(one, _)| one.line.at_ms);
+        new
+    }
+
+    /// Adds the codes with one request. Returns the lines of cancelled orders, and the others.
+    async fn with_codes(&mut self, new: Vec<NewLine>) -> Result<(Vec<TillLine>, Vec<(TillLine, u64)>), SquareError> {
+        let ids: BTreeSet<&str> = new.iter().filter_map(|(one, _)| one.variation.as_deref()).collect();
+        let variations = self.link.square.variations(self.token, &Vec::from_iter(ids)).await?;
+        let (mut cancelled, mut valid) = (Vec::new(), Vec::new());
+        for (one, updated_ms) in new {
+            let is_cancelled = one.is_cancelled;
+            let line = match one.variation.as_ref().map(|id| variations.get(id)) {
+                None => one.line,
+                Some(Some(variation)) => one.with_codes(variation),
+                // Without its codes, a book would pass for other goods.
+                Some(None) => {
+                    let error = UnreadableOrder { id: one.line.receipt, reason: "an article is unknown".into() };
+                    self.leave(updated_ms, Failure::Unreadable(error.to_string()));
+                    continue;
+                }
+            };
+            if is_cancelled { cancelled.push(line) } else { valid.push((line, updated_ms)) }
+        }
+        Ok((cancelled, valid))
+    }
+
+    /// Leaves an order for the next fetch.
+    fn leave(&mut self, updated_ms: u64, failure: Failure) {
+        self.unsettled_ms = Some(self.unsettled_ms.map_or(updated_ms, |earlier_ms| earlier_ms.min(updated_ms)));
+        self.status.checkpoint_ms = self.status.checkpoint_ms.min(updated_ms);
+        // A readable line that waits matters more: the link must not end before it is imported.
+        if self.failure.as_ref().is_none_or(|earlier| matches!(earlier, Failure::Unreadable(_))) {
+            self.failure = Some(failure);
+        }
+    }
+}

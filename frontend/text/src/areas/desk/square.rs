@@ -1,0 +1,82 @@
+//! What staff read about the link to Square.
+
+use crate::macros::texts;
+
+texts! {
+    desk_square: DeskSquareTexts {
+        title: en "Sales from Square", de "Verkäufe von Square";
+        introduction:
+            en "Bookend can fetch your sales from Square twice a minute, so that a copy you sell in the shop leaves the website at once. It changes nothing at Square.",
+            de "Bookend kann Ihre Verkäufe zweimal pro Minute bei Square abrufen. Ein im Laden verkauftes Exemplar verschwindet so gleich von der Website. Bei Square wird nichts geändert.";
+        experimental:
+            en "This link is experimental: it has been tested only against a simulation of Square. Check your stock during the first days.",
+            de "Die Verbindung ist experimentell: Sie wurde nur mit einer Simulation von Square getestet. Prüfen Sie in den ersten Tagen Ihren Bestand.";
+        token: en "Square access token", de "Zugriffstoken von Square";
+        new_token: en "New access token", de "Neues Zugriffstoken";
+        token_hint:
+            en "At developer.squareup.com/apps, create an application, and copy its production access token from “Credentials”. The token allows everything in your Square account, including refunds, so share it with no other person. Bookend stores it encrypted, and never shows it.",
+            de "Legen Sie unter developer.squareup.com/apps eine Anwendung an, und kopieren Sie unter „Credentials“ das Token für „Production“. Es erlaubt in Ihrem Square-Konto alles, auch Erstattungen. Geben Sie es daher nicht weiter. Bookend speichert es verschlüsselt und zeigt es nie an.";
+        check_token: en "Continue", de "Weiter";
+        save_token: en "Save the new token", de "Neues Token speichern";
+        token_saved: en "The new token is saved.", de "Das neue Token ist gespeichert.";
+        location: en "Location", de "Standort";
+        choose_location: en "Choose your shop", de "Wählen Sie Ihren Laden";
+        begin: en "Fetch sales from", de "Verkäufe abrufen ab";
+        begin_hint:
+            en "The moment you stopped scanning sales, or last loaded or counted your stock. Earlier sales are left out.",
+            de "Seit wann Sie Verkäufe nicht mehr scannen, oder wann Sie den Bestand zuletzt geladen oder gezählt haben. Frühere Verkäufe werden ausgelassen.";
+        seam_hint:
+            en "Your imported sales end here, so the link takes over from this moment.",
+            de "Hier enden Ihre importierten Verkäufe. Ab diesem Zeitpunkt übernimmt die Verbindung.";
+        switch_on: en "Switch on the link", de "Verbindung einschalten";
+        switch_off: en "Switch off the link", de "Verbindung ausschalten";
+        switch_off_hint:
+            en "Before you switch off, make sure that Square has received all sales that were made offline. Later sales then need a file again.",
+            de "Stellen Sie vor dem Ausschalten sicher, dass Square alle offline getätigten Verkäufe erhalten hat. Für spätere Verkäufe brauchen Sie dann wieder eine Datei.";
+        fetch_now: en "Fetch sales now", de "Verkäufe jetzt abrufen";
+        is_on(location, begin):
+            en "The sales of {location} since {begin} arrive by themselves.",
+            de "Die Verkäufe von {location} seit {begin} kommen von selbst an.";
+        ended(end):
+            en "The link is off. It has fetched the sales until {end}. Import Square’s file for later ones, or switch the link on again.",
+            de "Die Verbindung ist aus. Sie hat die Verkäufe bis {end} abgerufen. Importieren Sie für spätere die Datei von Square, oder schalten Sie die Verbindung wieder ein.";
+        last_contact(moment): en "Last contact with Square: {moment}.", de "Letzter Kontakt zu Square: {moment}.";
+        no_contact: en "The first sales are being fetched from Square.", de "Die ersten Verkäufe werden bei Square abgerufen.";
+        off: en "Not connected", de "Nicht verbunden";
+        on: en "Sales arrive by themselves", de "Verkäufe kommen von selbst an";
+        offer: en "Do you use Square? Let its sales arrive by themselves", de "Sie nutzen Square? Verkäufe automatisch abrufen";
+        open_settings: en "Open the link to Square", de "Verbindung zu Square öffnen";
+        dont_scan:
+            en "Sales at Square arrive by themselves. Don’t scan them here too, or you’ll be asked about each one.",
+            de "Verkäufe bei Square kommen von selbst an. Scannen Sie sie hier nicht noch einmal, sonst wird zu jedem nachgefragt.";
+        linked_lines(lines):
+            en { One: "1 line is left out, because the link to Square brings that sale.", Other: "{lines} lines are left out, because the link to Square brings those sales." },
+            de { One: "1 Zeile wird ausgelassen, weil die Verbindung zu Square diesen Verkauf liefert.", Other: "{lines} Zeilen werden ausgelassen, weil die Verbindung zu Square diese Verkäufe liefert." };
+
+        token_refused:
+            en "Square doesn’t accept the token. Copy the production access token from Square’s developer console, and save it again.",
+            de "Square nimmt das Token nicht an. Kopieren Sie das Token für „Production“ aus der Developer Console von Square, und speichern Sie es erneut.";
+        unavailable: en "Square’s sales can’t be fetched at the moment.", de "Die Verkäufe von Square lassen sich gerade nicht abrufen.";
+        no_answer: en "Square isn’t responding. Try again in a moment.", de "Square antwortet nicht. Versuchen Sie es gleich noch einmal.";
+        unreadable(detail):
+            en "Square has sent something that Bookend can’t read ({detail}). Tell the person who runs your server.",
+            de "Square hat etwas gesendet, das Bookend nicht lesen kann ({detail}). Sagen Sie das der Person, die Ihren Server betreut.";
+        too_many_questions:
+            en "Some sales are waiting, because too many questions about earlier ones are open. Answer those first.",
+            de "Einige Verkäufe warten, weil zu viele Fragen zu früheren offen sind. Beantworten Sie diese zuerst.";
+        rehearsal: en "A rehearsal doesn’t connect to Square.", de "Eine Probe verbindet sich nicht mit Square.";
+        unknown_location:
+            en "This token has no access to the location. Use a token of the Square account that the location belongs to.",
+            de "Dieses Token hat keinen Zugriff auf den Standort. Verwenden Sie ein Token des Square-Kontos, zu dem er gehört.";
+        other_currency(theirs, ours):
+            en "This location sells in {theirs}, but your prices are in {ours}. Choose another location, or correct the currency in the settings.",
+            de "Dieser Standort verkauft in {theirs}, Ihre Preise sind aber in {ours}. Wählen Sie einen anderen Standort, oder korrigieren Sie die Währung in den Einstellungen.";
+        wrong_begin(earliest):
+            en "Enter a time between {earliest} and now. Earlier sales have been imported already, or need a file.",
+            de "Geben Sie eine Zeit zwischen {earliest} und jetzt ein. Frühere Verkäufe sind schon importiert oder brauchen eine Datei.";
+        alarm: en "Square’s sales aren’t arriving", de "Verkäufe von Square kommen nicht an";
+        alarm_action:
+            en "Bookend keeps trying, and fetches the missing sales later. Until then, your website may offer copies that you have sold.",
+            de "Bookend versucht es weiter und holt die fehlenden Verkäufe nach. Bis dahin bietet Ihre Website womöglich verkaufte Exemplare an.";
+    }
+}

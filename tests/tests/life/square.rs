@@ -1,0 +1,259 @@
+//! The link to Square. `till.rs` plays a whole week through it.
+
+use domain::{DAY_MS, HOUR_MS, MINUTE_MS};
+use reqwest::Method;
+use serde_json::{Value, json};
+use std::io::Write as _;
+use std::process::{Command, Stdio};
+use std::time::{Duration, UNIX_EPOCH};
+use tests::desk::at_desk;
+use tests::service::{Service, TASK_TIMEOUT, files_with};
+use tests::square::{
+    API_URL, Fault, LOCATION, PAGE, SquareDouble, TOKEN, fetch, open_ticket, order, presses, switch_on,
+};
+use tests::till::{Question, import, square_row};
+use tests::{Builder, Cluster, Customer, ShiftedClock, assert_lacks, wait_until};
+
+const STOCK: &str = "id,sku,title,topic,price,units\n1,EMMA,Emma,novels,9,10\n2,KIM,Kim,novels,9,1\n";
+
+/// A shop whose stock was loaded five days ago.
+struct LinkedShop {
+    service: Service,
+    square: SquareDouble,
+    clock: ShiftedClock,
+    desk: Customer,
+    ahead_ms: u64,
+}
+
+impl LinkedShop {
+    async fn start_with(builder: Builder) -> Self {
+        let (square, clock) = (SquareDouble::start(), ShiftedClock::new(0).expect("a clock"));
+        let builder = builder.clock(&clock).variable(API_URL, &square.url);
+        let service = Service::start_with_settings(builder, STOCK, &[("time_zone", "UTC")]).await;
+        let desk = service.shop.customer();
+        let mut shop = Self { service, square, clock, desk, ahead_ms: 0 };
+        shop.waits(5 * DAY_MS).await;
+        shop
+    }
+
+    async fn start() -> Self {
+        Self::start_with(Cluster::pairs().carts(1).in_files()).await
+    }
+
+    async fn waits(&mut self, ms: u64) {
+        self.ahead_ms += ms;
+        self.clock.set((self.ahead_ms / 1000).cast_signed());
+        self.desk = at_desk(&self.service.shop, "Ann").await;
+    }
+
+    fn now_ms(&self) -> u64 {
+        UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000 + self.ahead_ms
+    }
+
+    async fn switch_on(&self, ago_ms: u64) {
+        switch_on(&self.desk, LOCATION, self.now_ms() - ago_ms).await.has_status(303);
+    }
+
+    fn rings_up(&self, id: &str, articles: &[(&str, i64)]) {
+        self.square.put(order(id, self.now_ms(), articles), self.now_ms());
+    }
+
+    async fn has_stock(&self, item: u32, copies: u64, timeout: Duration) {
+        wait_until(timeout, &format!("book {item} has {copies} copies"), async || {
+            let book = self.service.shop.customer().get(&format!("/api/v1/books/{item}")).await;
+            if book.status == 200 && book.integer("/available") == copies { Ok(()) } else { Err(book.to_string()) }
+        })
+        .await;
+    }
+
+    /// Fetches, and expects so many copies of Emma.
+    async fn fetches(&self, copies: u64) {
+        fetch(&self.desk).await;
+        self.has_stock(1, copies, TASK_TIMEOUT).await;
+    }
+
+    async fn questions(&self) -> Vec<String> {
+        Question::all(&self.desk.opens(tests::till::PAGE).await).into_iter().map(|question| question.receipt).collect()
+    }
+}
+
+#[tokio::test]
+async fn a_sold_copy_leaves_the_website_in_the_next_minute() {
+    let mut shop = LinkedShop::start_with(Cluster::pairs().carts(1).frontends(2).in_files()).await;
+    shop.desk.opens(PAGE).await.has_text(&["tested only against a simulation"]);
+    assert_eq!(shop.square.state().log.len(), 0, "a shop without the link asks nothing");
+    presses(&shop.desk, "token", &[("access_token", "wrong")]).await.has_status(422).has_text(&["doesn’t accept"]);
+    switch_on(&shop.desk, "L-FAIR", shop.now_ms()).await.has_status(422).has_text(&["sells in GBP"]);
+    switch_on(&shop.desk, LOCATION, shop.now_ms() + HOUR_MS).await.has_status(422).has_text(&["and now"]);
+    shop.switch_on(0).await;
+    shop.desk.wait_for_text("/desk/today", &["Last contact with Square"]).await;
+    shop.desk.opens("/desk/scan?mode=hand-over").await.has_text(&["arrive by themselves"]);
+    assert_eq!(files_with(shop.service.shop.data(), TOKEN), [std::path::PathBuf::new(); 0]);
+
+    shop.rings_up("A", &[("KIM", 1), ("EMMA", 2), ("COFFEE", 1)]);
+    // Both frontends are due then.
+    shop.waits(46_000).await;
+    shop.has_stock(2, 0, Duration::from_secs(14)).await;
+    shop.fetches(8).await;
+    assert_eq!(shop.questions().await, [""; 0]);
+
+    shop.service.shop.kill("frontendB").await;
+    shop.rings_up("B", &[("EMMA", 1)]);
+    shop.waits(46_000).await;
+    shop.has_stock(1, 7, Duration::from_secs(14)).await;
+}
+
+#[tokio::test]
+async fn late_changed_and_cancelled_orders_count_once() {
+    let mut shop = LinkedShop::start().await;
+    shop.switch_on(4 * DAY_MS).await;
+    let (square, now_ms) = (&shop.square, shop.now_ms());
+    square.put(order("early", now_ms - 4 * DAY_MS - HOUR_MS, &[("EMMA", 1)]), now_ms);
+    square.put(open_ticket("ticket", now_ms, &[("EMMA", 1)]), now_ms);
+    square.put(order("empty", now_ms, &[]), now_ms);
+    shop.fetches(10).await;
+
+    square.put(order("late", now_ms - 3 * DAY_MS, &[("EMMA", 1)]), now_ms);
+    let mut paid = order("ticket", now_ms, &[("EMMA", 2)]);
+    paid["state"] = "OPEN".into();
+    square.put(paid.clone(), now_ms);
+    square.put(order("empty", now_ms, &[("EMMA", 1)]), now_ms);
+    shop.fetches(6).await;
+
+    // Only the hourly look back finds an order that has kept its old time of change.
+    square.put(order("hidden", now_ms - 3 * DAY_MS, &[("EMMA", 1)]), now_ms - 3 * DAY_MS);
+    paid["state"] = "CANCELED".into();
+    square.put(paid, now_ms);
+    shop.waits(HOUR_MS).await;
+    shop.fetches(5).await;
+    Question::about(&shop.desk.opens(tests::till::PAGE).await, "ticket").answer(&shop.desk, "Put it back").await;
+    shop.waits(HOUR_MS).await;
+    shop.fetches(7).await;
+    assert_eq!(shop.questions().await, [""; 0]);
+}
+
+#[tokio::test]
+async fn a_collection_that_is_paid_at_the_till_waits_a_quarter_of_an_hour() {
+    let mut shop = LinkedShop::start().await;
+    shop.switch_on(0).await;
+    let customer = shop.service.shop.customer();
+    let body = json!({"lines": [{"item": 1, "quantity": 1}], "customer": {"name": "Ann", "email": "ann@example.org"}});
+    customer.send(customer.request(Method::POST, "/api/v1/orders").json(&body)).await.has_status(201);
+    shop.rings_up("A", &[("EMMA", 1)]);
+    shop.fetches(9).await;
+    assert_eq!(shop.questions().await, [""; 0]);
+    shop.waits(15 * MINUTE_MS).await;
+    assert_eq!(shop.questions().await, ["A"]);
+}
+
+#[tokio::test]
+async fn a_file_and_the_link_never_count_one_sale_twice() {
+    let mut shop = LinkedShop::start().await;
+    let row = |receipt: &str, at_ms| square_row(at_ms, receipt, "EMMA", 1);
+    let offline_ms = shop.now_ms() - HOUR_MS;
+    let mut file = row("offline", offline_ms);
+    import(&shop.desk, &file).await;
+    switch_on(&shop.desk, LOCATION, offline_ms - HOUR_MS).await.has_status(422).has_text(&["imported already"]);
+    shop.switch_on(HOUR_MS).await;
+    // Square has the time at which it has received this sale.
+    shop.rings_up("offline", &[("EMMA", 1)]);
+    shop.rings_up("linked", &[("EMMA", 1)]);
+    file += &row("linked", shop.now_ms());
+    shop.fetches(8).await;
+    import(&shop.desk, &file).await.has_text(&["1 line is left out, because the link"]);
+
+    // The period ends with the last contact, so the file brings what the link has missed.
+    shop.waits(MINUTE_MS).await;
+    fetch(&shop.desk).await;
+    shop.square.state().token = "another".into();
+    shop.waits(HOUR_MS).await;
+    shop.rings_up("missed", &[("EMMA", 1)]);
+    file += &row("missed", shop.now_ms());
+    shop.waits(HOUR_MS).await;
+    presses(&shop.desk, "switch-off", &[]).await.has_status(303);
+    shop.desk.opens(PAGE).await.has_text(&["The link is off"]);
+    import(&shop.desk, &file).await;
+    shop.has_stock(1, 7, TASK_TIMEOUT).await;
+}
+
+#[tokio::test]
+async fn each_failure_raises_an_alarm_and_loses_no_sale() {
+    let mut shop = LinkedShop::start().await;
+    shop.switch_on(0).await;
+    shop.fetches(10).await;
+    shop.square.state().token = "new-token".into();
+    shop.rings_up("A", &[("EMMA", 1)]);
+    shop.fetches(10).await;
+    shop.desk.wait_for_text("/desk/today", &["Square doesn’t accept the token"]).await;
+    presses(&shop.desk, "token", &[("access_token", "new-token")]).await.has_status(303);
+    shop.fetches(9).await;
+
+    let (mut strange, at_ms) = (order("B", shop.now_ms(), &[("EMMA", 1)]), shop.now_ms());
+    strange["state"] = "ON_HOLD".into();
+    shop.square.put(strange, at_ms);
+    shop.waits(20 * MINUTE_MS).await;
+    shop.rings_up("C", &[("EMMA", 1)]);
+    shop.fetches(8).await;
+    shop.desk.wait_for_text("/desk/today", &["can’t read (order B"]).await;
+    shop.square.put(order("B", at_ms, &[("EMMA", 1)]), at_ms);
+    shop.fetches(7).await;
+
+    shop.square.state().faults.extend([Fault::Outage; 100]);
+    shop.rings_up("D", &[("EMMA", 1)]);
+    shop.fetches(7).await;
+    shop.waits(16 * MINUTE_MS).await;
+    shop.desk.wait_for_text("/desk/today", &["can’t be fetched at the moment"]).await;
+    shop.square.state().faults.clear();
+    shop.fetches(6).await;
+    assert_lacks(&shop.desk.opens(PAGE).await.text, &["new-token"]);
+}
+
+#[tokio::test]
+async fn a_day_of_2000_lines_takes_two_requests_for_each_page() {
+    let shop = LinkedShop::start().await;
+    let at_ms = shop.now_ms() - MINUTE_MS;
+    for receipt in 0..1_000 {
+        let book = if receipt % 200 == 0 { "EMMA" } else { "TEA" };
+        shop.square.put(order(&format!("R{receipt}"), at_ms, &[(book, 1), ("COFFEE", 1)]), at_ms);
+    }
+    shop.switch_on(HOUR_MS).await;
+    shop.desk.wait_for_text("/desk/today", &["Last contact with Square"]).await;
+    shop.has_stock(1, 5, TASK_TIMEOUT).await;
+    let is_lookup = |entry: &&Value| entry["target"] == "POST /v2/catalog/batch-retrieve";
+    fetch(&shop.desk).await;
+    assert_eq!(shop.square.state().log.iter().filter(is_lookup).count(), 5);
+}
+
+fn faults_by_the_library(square: &SquareDouble, log: &[Value], structs: &str) -> Vec<String> {
+    let mut python = Command::new(std::env::var_os("SQUARE_PYTHON").unwrap_or_else(|| "python3".into()));
+    let python = python.args(["-c", include_str!("square.py")]).env("no_proxy", "*");
+    let mut child = python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("Python");
+    let input = json!({"url": square.url, "token": TOKEN, "log": log, "structs": structs});
+    child.stdin.take().expect("a pipe").write_all(input.to_string().as_bytes()).expect("written");
+    let output = child.wait_with_output().expect("an end");
+    assert!(output.status.success(), "the script has failed");
+    String::from_utf8_lossy(&output.stdout).lines().map(Into::into).collect()
+}
+
+#[tokio::test]
+async fn requests_responses_and_fields_agree_with_square_library() {
+    let shop = LinkedShop::start().await;
+    presses(&shop.desk, "token", &[("access_token", "wrong")]).await;
+    shop.switch_on(0).await;
+    shop.rings_up("sale", &[("EMMA", 2)]);
+    shop.rings_up("exchange", &[("EMMA", 1), ("KIM", -1)]);
+    shop.square.put(open_ticket("ticket", shop.now_ms(), &[("EMMA", 1)]), shop.now_ms());
+    shop.square.state().page_size = Some(2);
+    shop.square.state().faults = [Fault::RateLimit, Fault::Outage, Fault::HiddenError, Fault::ExpiredCursor].into();
+    while !shop.square.state().faults.is_empty() {
+        fetch(&shop.desk).await;
+    }
+    shop.fetches(7).await;
+
+    // One mistake in a response and one in a struct show that the script finds them.
+    let mut log = shop.square.state().log.clone();
+    log[0]["response"]["errors"][0]["code"] = "NO_SUCH_CODE".into();
+    let structs = include_str!("../../../crates/square/src/objects.rs").replace("pub upc:", "pub upc: (), pub gtin:");
+    let faults = faults_by_the_library(&shop.square, &log, &structs);
+    assert_eq!(faults, ["CatalogItemVariation has no gtin", "Error.code is never NO_SUCH_CODE"]);
+}
