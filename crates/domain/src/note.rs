@@ -73,7 +73,7 @@ pub enum Note {
     #[error("Put a removed address back on the mailing list.")]
     SubscriberRestored,
     /// The name of the location.
-    #[error("Saved a token for Square's location {0}.")]
+    #[error("Saved a token for the Square location {0}.")]
     SquareLinked(String),
     #[error("Switched off the link to Square.")]
     SquareUnlinked,

@@ -126,6 +126,7 @@ pub struct HintedButton {
 }
 
 /// Content that all pages of the desk share. It extends the [`Frame`] of every page, so templates call both `frame`.
+#[expect(clippy::struct_excessive_bools, reason = "each shows a part of some pages")]
 pub struct DeskFrame {
     frame: Frame,
     section: Section,
@@ -137,6 +138,8 @@ pub struct DeskFrame {
     pub may_add_copies: bool,
     /// Whether the shop has cart replicas, which store its pages and the newsletter's list.
     pub has_pages: bool,
+    /// Whether the till's sales arrive by themselves.
+    pub(crate) has_square_link: bool,
     /// How online payments are tried; `None` if they move real money, or are off.
     payment_trial: Option<PaymentTrial>,
 }
@@ -172,6 +175,7 @@ impl Desk {
             is_administrator,
             may_add_copies: is_administrator || settings.sellers_may_add_copies(),
             has_pages: shop.buying.carts.are_enabled(),
+            has_square_link: shop.square.is_on(),
             payment_trial: is_trial.then_some(trial),
         }
     }

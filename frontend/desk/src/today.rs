@@ -128,7 +128,7 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         sales: sales.ok().map(|sales| Sales::new(texts, &shop.currency, &sales.days)),
         sold_out: sold_out.unwrap_or_default(),
         checklist,
-        till_age: till.age,
+        till_age: till.age.filter(|_| till.contact.is_none()),
         square_contact: till.contact,
         welcome: Welcome::new(&desk),
     };

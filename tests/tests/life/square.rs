@@ -1,5 +1,6 @@
 //! The link to Square. `till.rs` plays a whole week through it.
 
+use domain::promotion::moment_text;
 use domain::{DAY_MS, HOUR_MS, MINUTE_MS};
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -88,7 +89,7 @@ async fn a_sold_copy_leaves_the_website_in_the_next_minute() {
     shop.switch_on(0).await;
     shop.desk.wait_for_text("/desk/today", &["Last contact with Square"]).await;
     shop.desk.opens("/desk/scan?mode=hand-over").await.has_text(&["arrive by themselves"]);
-    assert_eq!(files_with(shop.service.shop.data(), TOKEN), [std::path::PathBuf::new(); 0]);
+    assert_eq!(files_with(shop.service.shop.paths().root(), TOKEN), Vec::<std::path::PathBuf>::new());
 
     shop.rings_up("A", &[("KIM", 1), ("EMMA", 2), ("COFFEE", 1)]);
     // Both frontends are due then.
@@ -154,26 +155,36 @@ async fn a_file_and_the_link_never_count_one_sale_twice() {
     let mut file = row("offline", offline_ms);
     import(&shop.desk, &file).await;
     switch_on(&shop.desk, LOCATION, offline_ms - HOUR_MS).await.has_status(422).has_text(&["imported already"]);
-    shop.switch_on(HOUR_MS).await;
+    shop.switch_on(HOUR_MS - 2 * MINUTE_MS).await;
     // Square has the time at which it has received this sale.
     shop.rings_up("offline", &[("EMMA", 1)]);
     shop.rings_up("linked", &[("EMMA", 1)]);
-    file += &row("linked", shop.now_ms());
+    let linked_ms = shop.now_ms();
+    file += &row("linked", linked_ms);
     shop.fetches(8).await;
     import(&shop.desk, &file).await.has_text(&["1 line is left out, because the link"]);
 
-    // The period ends with the last contact, so the file brings what the link has missed.
+    // After the link's end, the file brings what the link has missed.
     shop.waits(MINUTE_MS).await;
     fetch(&shop.desk).await;
     shop.square.state().token = "another".into();
     shop.waits(HOUR_MS).await;
     shop.rings_up("missed", &[("EMMA", 1)]);
+    file += &row("unsent", offline_ms + 30 * MINUTE_MS);
     file += &row("missed", shop.now_ms());
     shop.waits(HOUR_MS).await;
     presses(&shop.desk, "switch-off", &[]).await.has_status(303);
     shop.desk.opens(PAGE).await.has_text(&["The link is off"]);
     import(&shop.desk, &file).await;
-    shop.has_stock(1, 7, TASK_TIMEOUT).await;
+    shop.has_stock(1, 6, TASK_TIMEOUT).await;
+
+    // The shop doesn't recognise this file as Square's, and knows its sale all the same.
+    let trimmed = format!("Receipt,Date,SKU,Quantity,Price\nlinked,{},EMMA,1,9.00\n", moment_text(linked_ms));
+    let path = tests::commands::beside(&shop.service.shop, "trimmed.csv");
+    std::fs::write(&path, trimmed).expect("written");
+    let columns = "receipt=Receipt,date=Date,sku=SKU,quantity=Quantity,price=Price";
+    let command = ["till-sales", &path, "--map", columns, "--from", tests::till::LONG_AGO];
+    tests::assert_has(&tests::commands::succeeds(&shop.service.shop, &command).await, &["left out", "New sales: 0"]);
 }
 
 #[tokio::test]

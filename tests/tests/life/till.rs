@@ -134,7 +134,7 @@ impl Week<'_> {
                 .await;
             }
             18 if self.square.is_some() && self.shelves[&BOOKS] > 0 => {
-                drop(self.ring_up_all(&[(book, -1), (BOOKS, 1)]))
+                self.ring_up_all(&[(book, -1), (BOOKS, 1)]);
             }
             18 => drop(self.ring_up(book, -1)),
             _ => {
@@ -211,6 +211,7 @@ impl Week<'_> {
         let request = if let Some(square) = self.square {
             self.offline.drain(..).for_each(|order| square.put(order, self.now_ms));
             square.state().faults.clear();
+            square.state().page_size = Some(100);
             self.set_clock(self.now_ms + 5 * MINUTE_MS);
             None
         } else {

@@ -11,7 +11,6 @@ use settings::accepted_payments::HANDOVERS;
 use settings::{Setting, SettingsForm, SettingsSection, ShopSettings, payment_method};
 use shop::people::accounts::staff::{self, Role};
 use shop::people::accounts::tokens;
-use shop::till::link::SquareLink;
 use text::{Texts, countries};
 
 /// Maximum names in a line.
@@ -73,7 +72,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
         page("backups", "/desk/settings/backups", Some(Icon::Shield), texts.desk_backups().title(), backups(&desk)),
     ];
     let square = texts.desk_square();
-    let square_state = if SquareLink::is_on(&settings) { square.on() } else { square.off() };
+    let square_state = if desk.shop.square.is_on() { square.on() } else { square.off() };
     let selling = vec![
         section(SettingsSection::Payment, Some(Icon::Card)),
         section(SettingsSection::Delivery, Some(Icon::Truck)),

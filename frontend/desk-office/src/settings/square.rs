@@ -67,10 +67,10 @@ pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<Squa
     let link = &desk.shop.square;
     match form.what {
         Action::Fetch => link.fetch_now().await?,
-        Action::SwitchOff => match link.switch_off().await {
-            Ok(()) => desk.shop.changes.record(desk.who(), Note::SquareUnlinked).await,
-            Err(error) => return render(&desk, None, vec![Error { field: "", ..explain(&desk, error)? }]).await,
-        },
+        Action::SwitchOff => {
+            link.switch_off().await?;
+            desk.shop.changes.record(desk.who(), Note::SquareUnlinked).await;
+        }
         Action::Token => {
             let token = form.access_token.replace(|letter: char| letter.is_whitespace() || is_invisible(letter), "");
             if link.state().await?.current().is_none() {
@@ -111,7 +111,7 @@ fn explain(desk: &Desk, error: LinkError) -> Result<Error, domain::Problem> {
         LinkError::Begin(earliest_ms) => {
             Error::in_field("begin", words.wrong_begin(desk.texts.moment(earliest_ms, desk.settings().zone()).shown))
         }
-        LinkError::TooManyQuestions => Error::in_field("", words.too_many_questions()),
+        LinkError::UnfinishedImport => Error::in_field("", desk.texts.desk_till().unfinished()),
         LinkError::Shop(problem) => return Err(problem),
     })
 }

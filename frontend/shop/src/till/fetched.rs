@@ -1,19 +1,25 @@
 //! Imports the lines that the link has fetched, and keeps them apart from those of Square's files.
 //!
-//! A sale has different keys in a file and in the link, so its time decides: the link has its periods, and files have the rest. The two
-//! sources may disagree about the time of a sale that was made offline. So near the edge of a period, the receipt's number is compared too.
+//! A sale has different keys in a file and in the link. While the link is on, Square's files therefore lose all lines from its beginning
+//! on. Times alone are not enough, though: the two sources may disagree about a sale that was made offline, and a link may have ended
+//! before it had fetched everything. So the link also leaves a *trace* of each book on a receipt, which a file's line can find.
 
 use super::link::LinkState;
 use super::records::{Mark, Question};
 use super::{LineOutcome, Till};
 use book_files::till_file::reversal;
+use domain::calendar::{Date, Zone, add_days};
+use domain::code::Code;
 use domain::till::TillLine;
-use domain::{Buyer, DAY_MS, MINUTE_MS, OperatorName, Problem};
+use domain::{Buyer, DAY_MS, Fulfilment, MINUTE_MS, OperatorName, Problem};
 use order_rules::till::{Doubt, TwinKind};
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 /// Square's limit on how late an offline sale arrives.
 const OFFLINE_MS: u64 = 3 * DAY_MS;
+/// The days, counted from that of a file's line, on which its trace may be.
+const TRACE_DAYS: RangeInclusive<i32> = -1..=4;
 /// A customer pays for an order at the till before staff mark it as collected. They get this long before they are asked about it.
 const HOLD_MS: u64 = 15 * MINUTE_MS;
 
@@ -28,28 +34,37 @@ pub(super) enum Settlement {
 }
 
 impl Till {
-    /// Drops the lines of Square's file that the link brings.
+    /// Drops the lines of a file that the link has brought, or will bring.
     pub(super) async fn without_linked(
         &self,
         mut lines: Vec<TillLine>,
         link: &LinkState,
+        is_from_square: bool,
     ) -> Result<Vec<TillLine>, Problem> {
-        lines.retain(|line| !link.covers(line));
-        let ends = link.periods.iter().flat_map(|period| [Some(period.begin_ms), period.end_ms]).flatten();
-        for edge_ms in ends {
-            if lines.iter().any(|line| line.at_ms.abs_diff(edge_ms) <= OFFLINE_MS) {
-                let sales = self.receipts(edge_ms.saturating_sub(OFFLINE_MS), edge_ms + OFFLINE_MS, true).await?;
-                lines.retain(|line| line.is_return || !sales.contains(&line.receipt));
-            }
-        }
+        let Some(first_ms) = link.periods.iter().map(|period| period.begin_ms).min() else { return Ok(lines) };
+        let days = |line: &TillLine| {
+            let day = Zone::UTC.day(line.at_ms);
+            TRACE_DAYS.map(move |offset| add_days(day, offset))
+        };
+        let recent = lines.iter().filter(|line| first_ms <= line.at_ms + OFFLINE_MS);
+        let marks = self.records.marks(recent.flat_map(days).collect()).await?;
+        let has_trace = |line: &TillLine| {
+            days(line).flat_map(|day| traces(line, day)).any(|key| marks.has(&marks.ticket(&key), Mark::Dismissed))
+        };
+        // Square doesn't promise that a file's transaction ids are those of the orders, so the file has to show that first. The id of a
+        // refund may differ even then.
+        let has_order_ids = lines.iter().any(has_trace);
+        let is_linked = |line: &TillLine| {
+            link.period_of(line).is_some_and(|period| period.end_ms.is_none() || !has_order_ids || line.is_return)
+        };
+        lines.retain(|line| !(has_trace(line) || is_from_square && is_linked(line)));
         Ok(lines)
     }
 
-    /// Returns the receipts of the till's sales in a period, either those that the link has fetched or those from files.
-    async fn receipts(&self, from_ms: u64, until_ms: u64, are_fetched: bool) -> Result<BTreeSet<String>, Problem> {
-        let mut sales = self.sales_of(Buyer::till(), from_ms, until_ms).await?;
-        sales.retain(|order| order.fulfilment() != domain::Fulfilment::Cancelled);
-        sales.retain(|order| order.events.iter().any(|event| event.by == link_name()) == are_fetched);
+    /// Returns the receipts of the till's sales in the days before a period.
+    async fn receipts_before(&self, begin_ms: u64) -> Result<BTreeSet<String>, Problem> {
+        let mut sales = self.sales_of(Buyer::till(), begin_ms.saturating_sub(OFFLINE_MS), begin_ms).await?;
+        sales.retain(|order| order.fulfilment() != Fulfilment::Cancelled);
         Ok(sales.iter().filter_map(|order| order.till_receipt()).map(Into::into).collect())
     }
 
@@ -79,7 +94,7 @@ impl Till {
             is_new && !line.is_return && line.at_ms <= begin_ms + OFFLINE_MS
         };
         if plan.lines.iter().zip(&plan.outcomes).any(|(line, outcome)| may_be_in_file(line, outcome)) {
-            let in_files = self.receipts(begin_ms.saturating_sub(OFFLINE_MS), begin_ms + MINUTE_MS, false).await?;
+            let in_files = self.receipts_before(begin_ms).await?;
             for (line, outcome) in plan.lines.iter().zip(&mut plan.outcomes) {
                 if may_be_in_file(line, outcome) && in_files.contains(&line.receipt) {
                     *outcome = LineOutcome::Known;
@@ -87,10 +102,15 @@ impl Till {
             }
         }
 
-        let outcomes = self.sell_lines(&plan, &link_name()).await;
+        let by: OperatorName = "Square".parse().expect("a valid name");
+        let outcomes = self.sell_lines(&plan, &by).await;
         let (mut marks, mut questions) = (Vec::new(), Vec::new());
         let mut settlements = vec![Settlement::Failed; plan.lines.len()];
         for ((line, outcome), settlement) in plan.lines.iter().zip(outcomes).zip(&mut settlements) {
+            if matches!(outcome, LineOutcome::Sale(_) | LineOutcome::Known | LineOutcome::Question(Some(_))) {
+                let keys = traces(line, Zone::UTC.day(line.at_ms));
+                marks.extend(keys.map(|key| (plan.history.marks.ticket(&key), Mark::Dismissed)));
+            }
             *settlement = match outcome {
                 LineOutcome::Sale(_) | LineOutcome::Known | LineOutcome::Early => Settlement::Done,
                 LineOutcome::OtherGoods => {
@@ -114,9 +134,13 @@ impl Till {
     }
 }
 
-/// The operator in the history of the link's sales.
-fn link_name() -> OperatorName {
-    "Square".parse().expect("a valid name")
+/// Returns the keys of a line's traces, one for each of its codes. They are stored like lines that leave the stock alone.
+fn traces(line: &TillLine, day: Date) -> impl Iterator<Item = String> {
+    line.codes().chain(line.bare_name()).map(move |code| {
+        let code = Code::read(code).to_string().trim_start_matches('0').to_lowercase();
+        let hash = blake3::hash(format!("trace\n{}\n{}\n{code}", line.receipt, line.is_return).as_bytes());
+        format!("{day}-{}", &hash.to_hex()[..16])
+    })
 }
 
 fn is_open_order(doubt: &Doubt) -> bool {

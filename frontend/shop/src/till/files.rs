@@ -71,13 +71,10 @@ impl Till {
         let options = RowOptions { zone: settings.zone(), currency, is_tax_added, date_order, now_ms: clock::now_ms() };
         let mut rows = table.row_filter(&columns, settings.today());
         self.answers.apply(&mut rows, &choices.rows).await?;
-        let TillLines { mut lines, mut voided, faults } = table.lines(&columns, &rows, &options);
+        let TillLines { lines, voided, faults } = table.lines(&columns, &rows, &options);
         let all_lines = lines.len();
-        if table.is_from_square() {
-            let link = self.link.certain().await?;
-            voided.retain(|line| !link.covers(line));
-            lines = self.without_linked(lines, &link).await?;
-        }
+        let link = self.link.certain().await?;
+        let mut lines = self.without_linked(lines, &link, table.is_from_square()).await?;
         let linked_lines = (all_lines - lines.len()) as u64;
         lines.extend(self.reversals(&lines, &voided, &state.questions).await?);
         lines.sort_by_key(|line| line.at_ms);

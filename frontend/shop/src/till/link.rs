@@ -41,7 +41,7 @@ pub struct SquareLink {
     has_reread: Mutex<bool>,
 }
 
-/// Why the link was not switched on or off.
+/// Why the link was not switched on.
 #[derive(Debug, thiserror::Error)]
 pub enum LinkError {
     #[error(transparent)]
@@ -55,8 +55,8 @@ pub enum LinkError {
     /// With the earliest possible beginning.
     #[error("the beginning is too early, or in the future")]
     Begin(u64),
-    #[error("sales are waiting for room among the questions")]
-    TooManyQuestions,
+    #[error("the last import of a file is unfinished")]
+    UnfinishedImport,
     #[error(transparent)]
     Shop(#[from] Problem),
 }
@@ -69,7 +69,11 @@ impl SquareLink {
     }
 
     /// Whether the shop fetches sales. This sends no request.
-    pub fn is_on(settings: &ShopSettings) -> bool {
+    pub fn is_on(&self) -> bool {
+        self.last_state().current().is_some()
+    }
+
+    fn has_token(settings: &ShopSettings) -> bool {
         !settings.text(Setting::SquareToken).is_empty() && !settings.is_rehearsal()
     }
 
@@ -79,7 +83,7 @@ impl SquareLink {
 
     /// The state that this frontend has last seen; an empty one if the link is off. This sends no request.
     pub fn last_state(&self) -> LinkState {
-        if Self::is_on(&self.settings()) { self.till.link.last() } else { LinkState::default() }
+        if Self::has_token(&self.settings()) { self.till.link.last() } else { LinkState::default() }
     }
 
     pub async fn state(&self) -> Result<LinkState, Problem> {
@@ -93,12 +97,22 @@ impl SquareLink {
         Ok(self.square.locations(token).await?)
     }
 
-    /// The moment after the last sale that a file or an earlier link has brought; `None` if there is none in the last month.
-    pub async fn seam_ms(&self) -> Result<Option<u64>, Problem> {
+    /// The earliest moment from which a link can fetch: after the last sale that a file has brought.
+    async fn earliest_ms(&self) -> Result<u64, Problem> {
         let last_import = self.till.records.certain_state().await?.last_import;
-        let after_file = last_import.and_then(|last| last.newest_line_ms).map(|newest_ms| newest_ms + 1);
-        let after_link = self.state().await?.periods.iter().filter_map(|period| period.end_ms).max();
-        Ok(after_file.max(after_link).filter(|seam_ms| seam_ms + MAX_AGE_MS > clock::now_ms()))
+        let after_file = last_import.and_then(|last| last.newest_line_ms).map_or(0, |newest_ms| newest_ms + 1);
+        Ok(after_file.max(clock::now_ms() - MAX_AGE_MS))
+    }
+
+    /// The moment from which a new link should fetch, if the shop has had sales from a till in the last month. It repeats the time of an
+    /// earlier link, which may have missed some.
+    pub async fn seam_ms(&self) -> Result<Option<u64>, Problem> {
+        let month_ago_ms = clock::now_ms() - MAX_AGE_MS;
+        let (earliest_ms, state) = (self.earliest_ms().await?, self.state().await?);
+        let is_recent = |period: &&Period| period.end_ms.is_some_and(|end_ms| earliest_ms < end_ms);
+        let earlier_begin_ms = state.periods.last().filter(is_recent).map(|period| period.begin_ms);
+        let after_file = Some(earliest_ms).filter(|earliest_ms| month_ago_ms + MINUTE_MS < *earliest_ms);
+        Ok(earlier_begin_ms.map(|begin_ms| begin_ms.max(month_ago_ms + DAY_MS)).max(after_file))
     }
 
     /// Switches the link on, for the sales from the minute `begin_ms` on. A link that is on only gets the new token.
@@ -114,8 +128,11 @@ impl SquareLink {
             self.save_token(Some(token)).await?;
             return Ok(period);
         }
-        let now_ms = clock::now_ms();
-        let earliest_ms = self.seam_ms().await?.unwrap_or(now_ms - MAX_AGE_MS);
+        // Only a finished import says where the files' sales end.
+        if self.till.records.certain_state().await?.last_import.is_some_and(|last| last.is_unfinished) {
+            return Err(LinkError::UnfinishedImport);
+        }
+        let (earliest_ms, now_ms) = (self.earliest_ms().await?, clock::now_ms());
         if begin_ms + MINUTE_MS <= earliest_ms || now_ms < begin_ms {
             return Err(LinkError::Begin(earliest_ms));
         }
@@ -133,21 +150,18 @@ impl SquareLink {
     }
 
     /// Fetches once more, and ends the period with the last contact. Later sales are the files' again.
-    pub async fn switch_off(&self) -> Result<(), LinkError> {
+    pub async fn switch_off(&self) -> Result<(), Problem> {
         let mut has_reread = self.has_reread.lock().await;
         self.fetch(&mut has_reread).await?;
         let state = self.state().await?;
         if let Some((_, status)) = state.current() {
-            if status.failure == Some(Failure::TooManyQuestions) {
-                return Err(LinkError::TooManyQuestions);
-            }
             // Two administrators may have switched it on at once.
             for period in state.periods.iter().filter(|period| period.end_ms.is_none()) {
-                let end_ms = status.contact_ms.unwrap_or(0).max(period.begin_ms);
+                let end_ms = status.contact_ms.unwrap_or(0).max(status.checkpoint_ms).max(period.begin_ms);
                 self.till.link.save_period(&Period { end_ms: Some(end_ms), ..period.clone() }).await?;
             }
         }
-        Ok(self.save_token(None).await?)
+        self.save_token(None).await
     }
 
     async fn save_token(&self, token: Option<&str>) -> Result<(), Problem> {
@@ -167,7 +181,7 @@ impl SquareLink {
             |state: &LinkState| state.current().map(|(_, status)| status.is_due(&self.frontend, clock::now_ms()));
         loop {
             tokio::time::sleep(LOOK_INTERVAL).await;
-            if !Self::is_on(&self.settings()) || is_due(&self.till.link.last()) == Some(false) {
+            if !Self::has_token(&self.settings()) || is_due(&self.till.link.last()) == Some(false) {
                 continue;
             }
             let mut has_reread = self.has_reread.lock().await;
@@ -189,7 +203,7 @@ impl SquareLink {
 
     async fn fetch(&self, has_reread: &mut bool) -> Result<(), Problem> {
         let (settings, state) = (self.till.counter.orders.settings.loaded().await?, self.state().await?);
-        let Some((period, mut status)) = state.current().filter(|_| Self::is_on(&settings)) else { return Ok(()) };
+        let Some((period, mut status)) = state.current().filter(|_| Self::has_token(&settings)) else { return Ok(()) };
         let sign = self.till.counter.orders.currency.confirmed()?;
         let is_tax_added = settings.pricing.taxes(None, settings.today(), sign).is_added;
         let amounts = Amounts { currency: currency_code(sign).unwrap_or(sign), is_tax_added };

@@ -64,9 +64,7 @@ wording! {
         SubscribersDownloaded(count): de "Verteiler heruntergeladen. Adressen: {count}.";
         SubscriberRemoved: de "Eine Adresse aus dem Verteiler entfernt.";
         SubscriberRestored: de "Eine entfernte Adresse wieder in den Verteiler aufgenommen.";
-        SquareLinked(location):
-            en "Saved a token for the Square location {location}.",
-            de "Token für den Square-Standort {location} gespeichert.";
+        SquareLinked(location): de "Token für den Square-Standort {location} gespeichert.";
         SquareUnlinked: de "Verbindung zu Square ausgeschaltet.";
         DiscountGiven(order): en "Gave a discount on order {order}.", de "Rabatt auf die Bestellung {order} gewährt.";
         ClockConfirmed:

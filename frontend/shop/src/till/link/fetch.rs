@@ -6,7 +6,7 @@ use domain::Problem;
 use domain::till::TillLine;
 use serde_json::Value;
 use serve::clock;
-use square::{Amounts, SquareError, SquareLine, UnreadableOrder};
+use square::{Amounts, SquareError, SquareLine};
 use std::collections::BTreeSet;
 
 /// Cursors that may expire in one fetch. The search begins again where it has got to.
@@ -102,22 +102,15 @@ impl Fetch<'_> {
     }
 
     /// Adds the codes with one request. Returns the lines of cancelled orders, and the others.
-    async fn with_codes(&mut self, new: Vec<NewLine>) -> Result<(Vec<TillLine>, Vec<(TillLine, u64)>), SquareError> {
+    async fn with_codes(&self, new: Vec<NewLine>) -> Result<(Vec<TillLine>, Vec<(TillLine, u64)>), SquareError> {
         let ids: BTreeSet<&str> = new.iter().filter_map(|(one, _)| one.variation.as_deref()).collect();
         let variations = self.link.square.variations(self.token, &Vec::from_iter(ids)).await?;
         let (mut cancelled, mut valid) = (Vec::new(), Vec::new());
         for (one, updated_ms) in new {
             let is_cancelled = one.is_cancelled;
-            let line = match one.variation.as_ref().map(|id| variations.get(id)) {
-                None => one.line,
-                Some(Some(variation)) => one.with_codes(variation),
-                // Without its codes, a book would pass for other goods.
-                Some(None) => {
-                    let error = UnreadableOrder { id: one.line.receipt, reason: "an article is unknown".into() };
-                    self.leave(updated_ms, Failure::Unreadable(error.to_string()));
-                    continue;
-                }
-            };
+            // Without an article, the line is found by its name, like a file's line without codes.
+            let variation = one.variation.as_ref().and_then(|id| variations.get(id)).cloned().unwrap_or_default();
+            let line = one.with_codes(&variation);
             if is_cancelled { cancelled.push(line) } else { valid.push((line, updated_ms)) }
         }
         Ok((cancelled, valid))
@@ -127,7 +120,7 @@ impl Fetch<'_> {
     fn leave(&mut self, updated_ms: u64, failure: Failure) {
         self.unsettled_ms = Some(self.unsettled_ms.map_or(updated_ms, |earlier_ms| earlier_ms.min(updated_ms)));
         self.status.checkpoint_ms = self.status.checkpoint_ms.min(updated_ms);
-        // A readable line that waits matters more: the link must not end before it is imported.
+        // A line that waits for the shop is mended sooner, so staff hear of that first.
         if self.failure.as_ref().is_none_or(|earlier| matches!(earlier, Failure::Unreadable(_))) {
             self.failure = Some(failure);
         }

@@ -98,11 +98,11 @@ impl LinkState {
         Some((period, if self.status.linked_ms == period.linked_ms { self.status.clone() } else { first() }))
     }
 
-    /// Whether a line of Square's file is the link's to bring.
-    pub fn covers(&self, line: &TillLine) -> bool {
-        let covers =
-            |period: &Period| period.begin_ms <= line.at_ms && period.end_ms.is_none_or(|end_ms| line.at_ms < end_ms);
-        self.periods.iter().any(covers)
+    /// The latest period that has the time of a line.
+    pub fn period_of(&self, line: &TillLine) -> Option<&Period> {
+        let has_line =
+            |period: &&Period| period.begin_ms <= line.at_ms && period.end_ms.is_none_or(|end_ms| line.at_ms < end_ms);
+        self.periods.iter().rfind(has_line)
     }
 
     /// The failure that staff have to hear of. An outage often ends by itself, so it counts only after a while.

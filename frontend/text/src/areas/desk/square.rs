@@ -14,7 +14,7 @@ texts! {
         token: en "Square access token", de "Zugriffstoken von Square";
         new_token: en "New access token", de "Neues Zugriffstoken";
         token_hint:
-            en "At developer.squareup.com/apps, create an application, and copy its production access token from “Credentials”. The token allows everything in your Square account, including refunds, so share it with no other person. Bookend stores it encrypted, and never shows it.",
+            en "At developer.squareup.com/apps, create an application, and copy its production access token from “Credentials”. The token allows everything in your Square account, including refunds, so don’t share it. Bookend stores it encrypted, and never shows it.",
             de "Legen Sie unter developer.squareup.com/apps eine Anwendung an, und kopieren Sie unter „Credentials“ das Token für „Production“. Es erlaubt in Ihrem Square-Konto alles, auch Erstattungen. Geben Sie es daher nicht weiter. Bookend speichert es verschlüsselt und zeigt es nie an.";
         check_token: en "Continue", de "Weiter";
         save_token: en "Save the new token", de "Neues Token speichern";
@@ -26,29 +26,29 @@ texts! {
             en "The moment you stopped scanning sales, or last loaded or counted your stock. Earlier sales are left out.",
             de "Seit wann Sie Verkäufe nicht mehr scannen, oder wann Sie den Bestand zuletzt geladen oder gezählt haben. Frühere Verkäufe werden ausgelassen.";
         seam_hint:
-            en "Your imported sales end here, so the link takes over from this moment.",
-            de "Hier enden Ihre importierten Verkäufe. Ab diesem Zeitpunkt übernimmt die Verbindung.";
+            en "From this moment on, the link carries on where your earlier imports have left off. No sale counts twice.",
+            de "Ab diesem Zeitpunkt schließt die Verbindung an Ihre bisherigen Importe an. Kein Verkauf zählt doppelt.";
         switch_on: en "Switch on the link", de "Verbindung einschalten";
         switch_off: en "Switch off the link", de "Verbindung ausschalten";
         switch_off_hint:
-            en "Before you switch off, make sure that Square has received all sales that were made offline. Later sales then need a file again.",
-            de "Stellen Sie vor dem Ausschalten sicher, dass Square alle offline getätigten Verkäufe erhalten hat. Für spätere Verkäufe brauchen Sie dann wieder eine Datei.";
+            en "After you switch off, you import Square’s file again. Let the first one begin a few days earlier: no sale counts twice.",
+            de "Nach dem Ausschalten importieren Sie wieder die Datei von Square. Lassen Sie die erste ein paar Tage früher beginnen: Kein Verkauf zählt doppelt.";
         fetch_now: en "Fetch sales now", de "Verkäufe jetzt abrufen";
         is_on(location, begin):
             en "The sales of {location} since {begin} arrive by themselves.",
-            de "Die Verkäufe von {location} seit {begin} kommen von selbst an.";
+            de "Die Verkäufe von {location} seit {begin} werden automatisch abgerufen.";
         ended(end):
             en "The link is off. It has fetched the sales until {end}. Import Square’s file for later ones, or switch the link on again.",
             de "Die Verbindung ist aus. Sie hat die Verkäufe bis {end} abgerufen. Importieren Sie für spätere die Datei von Square, oder schalten Sie die Verbindung wieder ein.";
         last_contact(moment): en "Last contact with Square: {moment}.", de "Letzter Kontakt zu Square: {moment}.";
         no_contact: en "The first sales are being fetched from Square.", de "Die ersten Verkäufe werden bei Square abgerufen.";
         off: en "Not connected", de "Nicht verbunden";
-        on: en "Sales arrive by themselves", de "Verkäufe kommen von selbst an";
+        on: en "Sales arrive by themselves", de "Verkäufe werden automatisch abgerufen";
         offer: en "Do you use Square? Let its sales arrive by themselves", de "Sie nutzen Square? Verkäufe automatisch abrufen";
-        open_settings: en "Open the link to Square", de "Verbindung zu Square öffnen";
+        open_settings: en "Square settings", de "Square-Einstellungen";
         dont_scan:
-            en "Sales at Square arrive by themselves. Don’t scan them here too, or you’ll be asked about each one.",
-            de "Verkäufe bei Square kommen von selbst an. Scannen Sie sie hier nicht noch einmal, sonst wird zu jedem nachgefragt.";
+            en "Sales at Square arrive by themselves. Don’t scan them here too: a second copy could be taken off your stock.",
+            de "Verkäufe bei Square werden automatisch abgerufen. Scannen Sie sie hier nicht noch einmal, sonst wird womöglich ein zweites Exemplar ausgebucht.";
         linked_lines(lines):
             en { One: "1 line is left out, because the link to Square brings that sale.", Other: "{lines} lines are left out, because the link to Square brings those sales." },
             de { One: "1 Zeile wird ausgelassen, weil die Verbindung zu Square diesen Verkauf liefert.", Other: "{lines} Zeilen werden ausgelassen, weil die Verbindung zu Square diese Verkäufe liefert." };
