@@ -19,6 +19,7 @@ use shop::ObjectsError;
 use shop::stock::inventory::bulk_sale::{BulkAction, BulkSale, Progress, SaleBooks};
 use std::time::{Duration, Instant};
 use web::page::{see_other, status_of};
+use wire::item::MAX_BOOKS;
 
 pub(crate) const PATH: &str = "/desk/discounts/sale";
 /// Time after which a request begins no further part, so that staff see progress.
@@ -40,8 +41,13 @@ pub(crate) async fn submit(AdministratorForm(desk, mut form): AdministratorForm<
         Err(errors) => return Ok(SalePage::new(&desk, &form, errors).await.show(StatusCode::UNPROCESSABLE_ENTITY)),
     };
     let sale = BulkSale { id: form.sale_id(), books: books(&desk, &scope)?, action, by: desk.who().clone() };
-    if form.progress.is_empty() {
+    let all = estimated_books(&desk, &sale.books).await;
+    if form.progress.is_empty() && !matches!(form.what, Step::Preview | Step::Ask) {
         record(&desk, &scope, &sale.action).await;
+        // Until the page with the progress has arrived, a reload would show the preview again, as if nothing had changed.
+        if all > MAX_BOOKS as u64 {
+            return Ok(page::show_progress(&desk, &form, Progress::default(), all, None, StatusCode::OK));
+        }
     }
     let (mut progress, deadline) = (form.progress(), Instant::now() + TIME_LIMIT);
     let failure = loop {
@@ -58,7 +64,6 @@ pub(crate) async fn submit(AdministratorForm(desk, mut form): AdministratorForm<
         Notice::refusal(format!("{} {}", desk.texts.desk_discounts().interrupted(), refusal(desk.texts, problem)))
     });
     let status = failure.as_ref().map_or(StatusCode::OK, status_of);
-    let all = estimated_books(&desk, &sale.books).await;
     Ok(page::show_progress(&desk, &form, progress, all, notice, status))
 }
 

@@ -90,10 +90,14 @@ impl Status {
 /// Returns the sentence about the link's last contact with Square.
 pub fn describe_contact(desk: &Desk, status: &link::Status) -> String {
     let words = desk.texts.desk_square();
-    match (status.contact_ms, &status.failure) {
+    let contact = match (status.contact_ms, &status.failure) {
         (Some(at_ms), _) => words.last_contact(desk.texts.moment(at_ms, desk.settings().zone()).shown),
         (None, Some(_)) => words.unavailable().into(),
         (None, None) => words.no_contact().into(),
+    };
+    match status.held_lines {
+        0 => contact,
+        lines => format!("{contact} {}", words.held(lines)),
     }
 }
 

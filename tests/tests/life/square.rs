@@ -12,7 +12,7 @@ use tests::service::{Service, TASK_TIMEOUT, files_with};
 use tests::square::{
     API_URL, Fault, LOCATION, PAGE, SquareDouble, TOKEN, fetch, open_ticket, order, presses, switch_on,
 };
-use tests::till::{Question, import, square_row};
+use tests::till::{Question, SQUARE, import, square_row, upload};
 use tests::{Builder, Cluster, Customer, ShiftedClock, assert_lacks, wait_until};
 
 const STOCK: &str = "id,sku,title,topic,price,units\n1,EMMA,Emma,novels,9,10\n2,KIM,Kim,novels,9,1\n";
@@ -139,11 +139,22 @@ async fn a_collection_that_is_paid_at_the_till_waits_a_quarter_of_an_hour() {
     shop.switch_on(0).await;
     let customer = shop.service.shop.customer();
     let body = json!({"lines": [{"item": 1, "quantity": 1}], "customer": {"name": "Ann", "email": "ann@example.org"}});
-    customer.send(customer.request(Method::POST, "/api/v1/orders").json(&body)).await.has_status(201);
-    shop.rings_up("A", &[("EMMA", 1)]);
+    let place = async || customer.send(customer.request(Method::POST, "/api/v1/orders").json(&body)).await;
+    // If the order is cancelled meanwhile, the sale takes the copy that has come free.
+    let cancel = format!("/orders/{}/cancel", place().await.has_status(201).string("/uuid"));
+    shop.rings_up("other customer", &[("EMMA", 1)]);
     shop.fetches(9).await;
+    shop.desk.opens("/desk/today").await.has_text(&["1 sale may be the payment of an open order"]);
+    shop.service.posts_as_guest(303, &cancel, &[("item", "1")]).await;
+    shop.has_stock(1, 10, TASK_TIMEOUT).await;
+    shop.fetches(9).await;
+
+    place().await.has_status(201);
+    shop.rings_up("A", &[("EMMA", 1)]);
+    shop.fetches(8).await;
     assert_eq!(shop.questions().await, [""; 0]);
     shop.waits(15 * MINUTE_MS).await;
+    shop.fetches(8).await;
     assert_eq!(shop.questions().await, ["A"]);
 }
 
@@ -155,14 +166,18 @@ async fn a_file_and_the_link_never_count_one_sale_twice() {
     let mut file = row("offline", offline_ms);
     import(&shop.desk, &file).await;
     switch_on(&shop.desk, LOCATION, offline_ms - HOUR_MS).await.has_status(422).has_text(&["imported already"]);
-    shop.switch_on(HOUR_MS - 2 * MINUTE_MS).await;
+    switch_on(&shop.desk, LOCATION, offline_ms).await.has_status(303);
     // Square has the time at which it has received this sale.
     shop.rings_up("offline", &[("EMMA", 1)]);
     shop.rings_up("linked", &[("EMMA", 1)]);
+    shop.square.put(order("just after the export", offline_ms, &[("KIM", 1)]), shop.now_ms());
     let linked_ms = shop.now_ms();
     file += &row("linked", linked_ms);
     shop.fetches(8).await;
-    import(&shop.desk, &file).await.has_text(&["1 line is left out, because the link"]);
+    shop.has_stock(2, 0, TASK_TIMEOUT).await;
+    let preview = upload(&shop.desk, &format!("{SQUARE}{file}")).await;
+    assert_lacks(&preview.has_text(&["2 lines are left out, because the link"]).text, &["no sales that can be read"]);
+    import(&shop.desk, &file).await;
 
     // After the link's end, the file brings what the link has missed.
     shop.waits(MINUTE_MS).await;

@@ -95,8 +95,9 @@ impl Preview {
         let total = texts.money(sold.map(|(line, _)| line.total_cents()).sum(), context.currency);
         let mut figures = figures(texts, tally);
         figures.insert(1, (if context.adds_tax { words.total_before_tax() } else { words.their_total() }, total));
+        let no_lines = if file.linked_lines > 0 { texts.desk_square().on() } else { words.no_lines() };
         Self {
-            period: ends.map_or(words.no_lines().into(), |(first, last)| {
+            period: ends.map_or(no_lines.into(), |(first, last)| {
                 words.period(wording::moment(texts, zone, first), wording::moment(texts, zone, last))
             }),
             has_lines: ends.is_some(),

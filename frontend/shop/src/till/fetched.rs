@@ -13,9 +13,12 @@ use domain::code::Code;
 use domain::till::TillLine;
 use domain::{Buyer, DAY_MS, Fulfilment, MINUTE_MS, OperatorName, Problem};
 use order_rules::till::{Doubt, TwinKind};
-use std::collections::BTreeSet;
+use serve::clock;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
+/// The operator in the history of the link's sales.
+const LINK_NAME: &str = "Square";
 /// Square's limit on how late an offline sale arrives.
 const OFFLINE_MS: u64 = 3 * DAY_MS;
 /// The days, counted from that of a file's line, on which its trace may be.
@@ -31,6 +34,8 @@ pub(super) enum Settlement {
     /// It has to be tried again, for example because a catalog is down.
     Failed,
     TooManyQuestions,
+    /// It may be the payment of an open order, and is judged again by each fetch.
+    Held,
 }
 
 impl Till {
@@ -61,11 +66,19 @@ impl Till {
         Ok(lines)
     }
 
-    /// Returns the receipts of the till's sales in the days before a period.
-    async fn receipts_before(&self, begin_ms: u64) -> Result<BTreeSet<String>, Problem> {
-        let mut sales = self.sales_of(Buyer::till(), begin_ms.saturating_sub(OFFLINE_MS), begin_ms).await?;
+    /// Returns the receipts that files have brought in the days before a period. The period begins with their last minute.
+    async fn receipts_before(
+        &self,
+        begin_ms: u64,
+        questions: &BTreeMap<String, Question>,
+    ) -> Result<BTreeSet<String>, Problem> {
+        let mut sales = self.sales_of(Buyer::till(), begin_ms.saturating_sub(OFFLINE_MS), begin_ms + MINUTE_MS).await?;
         sales.retain(|order| order.fulfilment() != Fulfilment::Cancelled);
-        Ok(sales.iter().filter_map(|order| order.till_receipt()).map(Into::into).collect())
+        sales.retain(|order| order.events.iter().all(|event| event.by.as_str() != LINK_NAME));
+        // Only a fetched line has an exact time.
+        let asked = questions.values().map(|question| &question.line).filter(|line| line.at_ms < line.until_ms);
+        let sold = sales.iter().filter_map(|order| order.till_receipt());
+        Ok(sold.chain(asked.map(|line| line.receipt.as_str())).map(Into::into).collect())
     }
 
     /// Returns a return for each of these cancelled lines that has been imported.
@@ -84,7 +97,12 @@ impl Till {
     }
 
     /// Imports lines of the period that began at `begin_ms`. Returns what has become of each.
-    pub(super) async fn import_fetched(&self, lines: Vec<TillLine>, begin_ms: u64) -> Result<Vec<Settlement>, Problem> {
+    pub(super) async fn import_fetched(
+        &self,
+        lines: Vec<TillLine>,
+        begin_ms: u64,
+        may_hold: bool,
+    ) -> Result<Vec<Settlement>, Problem> {
         let questions = self.records.certain_state().await?.questions;
         let history = self.history(&lines.iter().collect::<Vec<_>>()).await?;
         let mut plan = self.judge_lines(lines, history, &questions, begin_ms).await?;
@@ -94,19 +112,23 @@ impl Till {
             is_new && !line.is_return && line.at_ms <= begin_ms + OFFLINE_MS
         };
         if plan.lines.iter().zip(&plan.outcomes).any(|(line, outcome)| may_be_in_file(line, outcome)) {
-            let in_files = self.receipts_before(begin_ms).await?;
+            let in_files = self.receipts_before(begin_ms, &questions).await?;
             for (line, outcome) in plan.lines.iter().zip(&mut plan.outcomes) {
                 if may_be_in_file(line, outcome) && in_files.contains(&line.receipt) {
-                    *outcome = LineOutcome::Known;
+                    *outcome = LineOutcome::Early;
                 }
             }
         }
 
-        let by: OperatorName = "Square".parse().expect("a valid name");
+        let by: OperatorName = LINK_NAME.parse().expect("a valid name");
         let outcomes = self.sell_lines(&plan, &by).await;
         let (mut marks, mut questions) = (Vec::new(), Vec::new());
         let mut settlements = vec![Settlement::Failed; plan.lines.len()];
         for ((line, outcome), settlement) in plan.lines.iter().zip(outcomes).zip(&mut settlements) {
+            if may_hold && is_held(line, &outcome) {
+                *settlement = Settlement::Held;
+                continue;
+            }
             if matches!(outcome, LineOutcome::Sale(_) | LineOutcome::Known | LineOutcome::Question(Some(_))) {
                 let keys = traces(line, Zone::UTC.day(line.at_ms));
                 marks.extend(keys.map(|key| (plan.history.marks.ticket(&key), Mark::Dismissed)));
@@ -117,9 +139,8 @@ impl Till {
                     marks.push((plan.history.marks.ticket(&line.key), Mark::Dismissed));
                     Settlement::Done
                 }
-                LineOutcome::Question(Some(doubt)) => {
-                    let held_until_ms = is_open_order(&doubt).then_some(line.at_ms + HOLD_MS);
-                    questions.push(Question { held_until_ms, ..line.clone().into() });
+                LineOutcome::Question(Some(_)) => {
+                    questions.push(line.clone());
                     Settlement::Done
                 }
                 LineOutcome::Question(None) => Settlement::Failed,
@@ -143,6 +164,7 @@ fn traces(line: &TillLine, day: Date) -> impl Iterator<Item = String> {
     })
 }
 
-fn is_open_order(doubt: &Doubt) -> bool {
-    matches!(doubt, Doubt::Twins(twins) if twins.iter().any(|twin| twin.kind == TwinKind::Open))
+fn is_held(line: &TillLine, outcome: &LineOutcome) -> bool {
+    let LineOutcome::Question(Some(Doubt::Twins(twins))) = outcome else { return false };
+    twins.iter().any(|twin| twin.kind == TwinKind::Open) && clock::now_ms().abs_diff(line.at_ms) < HOLD_MS
 }

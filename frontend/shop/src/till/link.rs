@@ -97,10 +97,11 @@ impl SquareLink {
         Ok(self.square.locations(token).await?)
     }
 
-    /// The earliest moment from which a link can fetch: after the last sale that a file has brought.
+    /// The earliest moment from which a link can fetch: the minute of the last sale that a file has brought.
     async fn earliest_ms(&self) -> Result<u64, Problem> {
         let last_import = self.till.records.certain_state().await?.last_import;
-        let after_file = last_import.and_then(|last| last.newest_line_ms).map_or(0, |newest_ms| newest_ms + 1);
+        let after_file =
+            last_import.and_then(|last| last.newest_line_ms).map_or(0, |newest_ms| newest_ms - newest_ms % MINUTE_MS);
         Ok(after_file.max(clock::now_ms() - MAX_AGE_MS))
     }
 
@@ -152,7 +153,7 @@ impl SquareLink {
     /// Fetches once more, and ends the period with the last contact. Later sales are the files' again.
     pub async fn switch_off(&self) -> Result<(), Problem> {
         let mut has_reread = self.has_reread.lock().await;
-        self.fetch(&mut has_reread).await?;
+        self.fetch(&mut has_reread, false).await?;
         let state = self.state().await?;
         if let Some((_, status)) = state.current() {
             // Two administrators may have switched it on at once.
@@ -186,7 +187,7 @@ impl SquareLink {
             }
             let mut has_reread = self.has_reread.lock().await;
             if self.state().await.is_ok_and(|state| is_due(&state) == Some(true))
-                && let Err(problem) = self.fetch(&mut has_reread).await
+                && let Err(problem) = self.fetch(&mut has_reread, true).await
             {
                 tracing::debug!(%problem, "can't fetch Square's sales; will retry");
             }
@@ -198,10 +199,10 @@ impl SquareLink {
     /// # Errors
     /// If the shop's own records can't be read or written.
     pub async fn fetch_now(&self) -> Result<(), Problem> {
-        self.fetch(&mut *self.has_reread.lock().await).await
+        self.fetch(&mut *self.has_reread.lock().await, true).await
     }
 
-    async fn fetch(&self, has_reread: &mut bool) -> Result<(), Problem> {
+    async fn fetch(&self, has_reread: &mut bool, may_hold: bool) -> Result<(), Problem> {
         let (settings, state) = (self.till.counter.orders.settings.loaded().await?, self.state().await?);
         let Some((period, mut status)) = state.current().filter(|_| Self::has_token(&settings)) else { return Ok(()) };
         let sign = self.till.counter.orders.currency.confirmed()?;
@@ -215,10 +216,19 @@ impl SquareLink {
         self.till.link.save_status(&status).await?;
 
         let token = settings.text(Setting::SquareToken);
-        let mut fetch =
-            Fetch { link: self, token, amounts, period, status: &mut status, unsettled_ms: None, failure: None };
+        let mut fetch = Fetch {
+            link: self,
+            token,
+            amounts,
+            period,
+            status: &mut status,
+            unsettled_ms: None,
+            failure: None,
+            may_hold,
+            held_lines: 0,
+        };
         let result = fetch.run(since_ms).await;
-        let failure = fetch.failure;
+        let Fetch { failure, held_lines, .. } = fetch;
         match result {
             Ok(()) => {
                 if failure != Some(Failure::Unavailable) {
@@ -227,7 +237,7 @@ impl SquareLink {
                 if rereads {
                     (*has_reread, status.reread_ms) = (true, began_ms);
                 }
-                (status.failure, status.failures) = (failure, 0);
+                (status.failure, status.failures, status.held_lines) = (failure, 0, held_lines);
             }
             Err(error) => {
                 tracing::warn!(%error, "Square's sales were not fetched; will retry");

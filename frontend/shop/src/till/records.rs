@@ -178,14 +178,11 @@ pub struct Question {
     pub(super) said: Clarifications,
     #[serde(default)]
     pub(super) step: Option<StockChange>,
-    /// Staff don't see it before this time, in Unix milliseconds.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) held_until_ms: Option<u64>,
 }
 
 impl From<TillLine> for Question {
     fn from(line: TillLine) -> Self {
-        Self { line, said: Clarifications::default(), step: None, held_until_ms: None }
+        Self { line, said: Clarifications::default(), step: None }
     }
 }
 
@@ -249,8 +246,6 @@ impl TillState {
     /// The open questions, the oldest first. A return comes after the sales of its minute, as it may belong to one of them.
     pub fn questions(&self) -> Vec<&Question> {
         let mut questions: Vec<&Question> = self.questions.values().collect();
-        let now_ms = serve::clock::now_ms();
-        questions.retain(|question| question.held_until_ms.is_none_or(|until_ms| until_ms <= now_ms));
         questions.sort_by_key(|question| (question.line.at_ms, question.line.is_return));
         questions
     }
@@ -339,10 +334,10 @@ impl Records {
     }
 
     /// Makes questions of these lines, unless they are open already.
-    pub(super) async fn ask(&self, lines: impl IntoIterator<Item = impl Into<Question>>) -> Result<(), Problem> {
+    pub(super) async fn ask(&self, lines: impl IntoIterator<Item = TillLine>) -> Result<(), Problem> {
         let add = |state: &mut TillState| {
-            for question in lines.into_iter().map(Into::into) {
-                state.questions.entry(question.line.key.clone()).or_insert(question);
+            for line in lines {
+                state.questions.entry(line.key.clone()).or_insert_with(|| line.into());
             }
         };
         self.change(add).await

@@ -30,6 +30,9 @@ pub(super) struct Fetch<'a> {
     pub(super) unsettled_ms: Option<u64>,
     /// Why some orders are unsettled.
     pub(super) failure: Option<Failure>,
+    /// Whether a line may wait for a later fetch before it becomes a question.
+    pub(super) may_hold: bool,
+    pub(super) held_lines: u64,
 }
 
 /// A line that this frontend has not dealt with yet, and the last change of its order.
@@ -73,12 +76,16 @@ impl Fetch<'_> {
             return Ok(());
         }
         let keys: Vec<String> = lines.iter().map(|line| line.key.clone()).collect();
-        let settlements = Box::pin(self.link.till.import_fetched(lines, self.period.begin_ms)).await?;
+        let settlements = Box::pin(self.link.till.import_fetched(lines, self.period.begin_ms, self.may_hold)).await?;
         for ((key, updated_ms), settlement) in keys.into_iter().zip(times).zip(settlements) {
             match settlement {
                 Settlement::Done => self.link.settled.insert(key, ()),
-                Settlement::Failed => self.leave(updated_ms, Failure::Unavailable),
-                Settlement::TooManyQuestions => self.leave(updated_ms, Failure::TooManyQuestions),
+                Settlement::Failed => self.fail(updated_ms, Failure::Unavailable),
+                Settlement::TooManyQuestions => self.fail(updated_ms, Failure::TooManyQuestions),
+                Settlement::Held => {
+                    self.held_lines += 1;
+                    self.leave(updated_ms);
+                }
             }
         }
         Ok(())
@@ -90,7 +97,7 @@ impl Fetch<'_> {
             let updated_ms = SquareLine::updated_ms(order).unwrap_or(since_ms);
             match SquareLine::from_order(order, self.amounts) {
                 Ok(lines) => new.extend(lines.into_iter().map(|line| (line, updated_ms))),
-                Err(error) => self.leave(updated_ms, Failure::Unreadable(error.to_string())),
+                Err(error) => self.fail(updated_ms, Failure::Unreadable(error.to_string())),
             }
         }
         new.retain(|(one, _)| {
@@ -117,9 +124,13 @@ impl Fetch<'_> {
     }
 
     /// Leaves an order for the next fetch.
-    fn leave(&mut self, updated_ms: u64, failure: Failure) {
+    fn leave(&mut self, updated_ms: u64) {
         self.unsettled_ms = Some(self.unsettled_ms.map_or(updated_ms, |earlier_ms| earlier_ms.min(updated_ms)));
         self.status.checkpoint_ms = self.status.checkpoint_ms.min(updated_ms);
+    }
+
+    fn fail(&mut self, updated_ms: u64, failure: Failure) {
+        self.leave(updated_ms);
         // A line that waits for the shop is mended sooner, so staff hear of that first.
         if self.failure.as_ref().is_none_or(|earlier| matches!(earlier, Failure::Unreadable(_))) {
             self.failure = Some(failure);

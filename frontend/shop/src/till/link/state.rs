@@ -48,6 +48,8 @@ pub struct Status {
     /// The start of the last fetch that has read all orders.
     pub contact_ms: Option<u64>,
     pub failure: Option<Failure>,
+    /// The lines that wait, because they may be the payments of open orders.
+    pub held_lines: u64,
     /// The fetches in a row that Square has broken off.
     pub(super) failures: u32,
 }

@@ -41,6 +41,9 @@ texts! {
             en "The link is off. It has fetched the sales until {end}. Import Square’s file for later ones, or switch the link on again.",
             de "Die Verbindung ist aus. Sie hat die Verkäufe bis {end} abgerufen. Importieren Sie für spätere die Datei von Square, oder schalten Sie die Verbindung wieder ein.";
         last_contact(moment): en "Last contact with Square: {moment}.", de "Letzter Kontakt zu Square: {moment}.";
+        held(lines):
+            en { One: "1 sale may be the payment of an open order. You’ll be asked about it within 15 minutes.", Other: "{lines} sales may be the payments of open orders. You’ll be asked about them within 15 minutes." },
+            de { One: "1 Verkauf könnte die Zahlung einer offenen Bestellung sein. Die Frage dazu kommt innerhalb von 15 Minuten.", Other: "{lines} Verkäufe könnten Zahlungen offener Bestellungen sein. Die Fragen dazu kommen innerhalb von 15 Minuten." };
         no_contact: en "The first sales are being fetched from Square.", de "Die ersten Verkäufe werden bei Square abgerufen.";
         off: en "Not connected", de "Nicht verbunden";
         on: en "Sales arrive by themselves", de "Verkäufe werden automatisch abgerufen";
