@@ -106,6 +106,25 @@ async fn a_jump_holds_what_cannot_be_undone_until_it_is_confirmed() {
 }
 
 #[tokio::test]
+async fn an_order_keeps_its_customer_for_the_weeks_that_were_set_when_it_was_placed() {
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let mut service = Service::start_with(Cluster::builder().clock(&clock)).await;
+    let cancelled_order = async |service: &Service| {
+        let order = PlacedOrder::place_for(service, &[(1, 1)], Some(json!({"name": "Ann Lee", "email": EMAIL}))).await;
+        order.advance(service, "cancelled").await;
+        service.desk.wait_for_text(&order.desk, &["Email sent: Order cancelled"]).await;
+        order
+    };
+    let kept = cancelled_order(&service).await;
+    service.submits("/desk/settings", &[("customer_weeks", "4")]).await;
+    let erased = cancelled_order(&service).await;
+
+    service.reopens_after(&clock, 29).await;
+    service.shows(&erased.desk, "data has been erased").await;
+    service.desk.opens(&kept.desk).await.has_text(&["Ann Lee"]);
+}
+
+#[tokio::test]
 async fn the_desk_warns_of_an_incomplete_backup_and_of_an_old_download() {
     let clock = ShiftedClock::new(0).expect("a clock");
     let mut service = Service::start_with(Cluster::builder().orders(2).in_files().clock(&clock)).await;
