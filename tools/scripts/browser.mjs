@@ -25,7 +25,8 @@ export const FLAGS = [
  * @throws if that page is an error page
  */
 export async function pressed(page, selector) {
-  const [response] = await Promise.all([page.waitForNavigation(), page.click(selector)]);
+  // A locator tries again if a live page has just replaced the element.
+  const [response] = await Promise.all([page.waitForNavigation(), page.locator(selector).click()]);
   if (response && !response.ok()) throw new Error(`${selector} led to ${response.status()} at ${response.url()}`);
 }
 

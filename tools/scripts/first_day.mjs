@@ -81,6 +81,8 @@ try {
   await pressed(page, '#buy .now');
   await fillForm(page, CUSTOMER);
   await pressed(page, '#order');
+  // The checkout rewrites its address as it is sent, which counts as a navigation.
+  await page.waitForSelector('#checkout', { hidden: true });
 
   await page.goto(`${shop}/desk/today`);
   await pressed(page, 'main table a[href^="/desk/orders/"]');
