@@ -19,7 +19,7 @@ pub const TOKEN: &str = "EAAA-simulated-token";
 /// The location that sells in euros. The other one sells in pounds.
 pub const LOCATION: &str = "L-SHOP";
 
-/// What a search answers instead of orders.
+/// A failure with which a search answers instead of orders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     RateLimit,

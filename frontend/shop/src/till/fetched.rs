@@ -26,7 +26,7 @@ const TRACE_DAYS: RangeInclusive<i32> = -1..=4;
 /// A customer pays for an order at the till before staff mark it as collected. They get this long before they are asked about it.
 const HOLD_MS: u64 = 15 * MINUTE_MS;
 
-/// What has become of a fetched line.
+/// The result of importing a fetched line.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Settlement {
     /// It is a sale, a question or other goods.

@@ -1,4 +1,4 @@
-//! What the cart tier stores about the link, in the table `shop/till-link`, and what follows from that. Times are Unix milliseconds.
+//! The link's stored state, in the cart tier's table `shop/till-link`, and the rules that read it. Times are Unix milliseconds.
 
 use domain::till::TillLine;
 use domain::{DAY_MS, HOUR_MS, MINUTE_MS, Problem};

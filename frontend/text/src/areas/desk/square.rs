@@ -1,4 +1,4 @@
-//! What staff read about the link to Square.
+//! The desk's texts about the link to Square.
 
 use crate::macros::texts;
 
