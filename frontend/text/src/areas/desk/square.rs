@@ -53,8 +53,8 @@ texts! {
             en "Sales at Square arrive by themselves. Don’t scan them here too: a second copy could be taken off your stock.",
             de "Verkäufe bei Square werden automatisch abgerufen. Scannen Sie sie hier nicht noch einmal, sonst wird womöglich ein zweites Exemplar ausgebucht.";
         linked_lines(lines):
-            en { One: "1 line is left out, because the link to Square brings that sale.", Other: "{lines} lines are left out, because the link to Square brings those sales." },
-            de { One: "1 Zeile wird ausgelassen, weil die Verbindung zu Square diesen Verkauf liefert.", Other: "{lines} Zeilen werden ausgelassen, weil die Verbindung zu Square diese Verkäufe liefert." };
+            en { One: "1 line is left out, because the link to Square covers its time. The link reads only one location, so scan the sales of any other.", Other: "{lines} lines are left out, because the link to Square covers their time. The link reads only one location, so scan the sales of any other." },
+            de { One: "1 Zeile wird ausgelassen, weil die Verbindung zu Square diese Zeit abdeckt. Sie ruft nur einen Standort ab. Scannen Sie daher die Verkäufe anderer Standorte.", Other: "{lines} Zeilen werden ausgelassen, weil die Verbindung zu Square diese Zeit abdeckt. Sie ruft nur einen Standort ab. Scannen Sie daher die Verkäufe anderer Standorte." };
 
         token_refused:
             en "Square doesn’t accept the token. Copy the production access token from Square’s developer console, and save it again.",
