@@ -71,6 +71,18 @@ impl<'a> Owner<'a> {
         .await;
     }
 
+    /// Waits until the second frontend has stored that an alarm was announced. A frontend that dies earlier has its notice sent again.
+    async fn is_on_record(&self, alarm: &str) {
+        let path = self.service.shop.data_of(FRONTENDS[1]).join("alarms.json");
+        wait_until(TASK_TIMEOUT, &format!("{alarm} is on record"), async || {
+            let record: Value = serde_json::from_slice(&fs::read(&path).unwrap_or_default()).unwrap_or_default();
+            let is_announced =
+                ["mail", "url"].iter().all(|channel| record[alarm]["announcements"][channel].is_object());
+            if is_announced { Ok(()) } else { Err(record.to_string()) }
+        })
+        .await;
+    }
+
     /// Returns the plain text of each mail to the shop, after its subject.
     fn mails(&self) -> Vec<String> {
         let mails = self.service.smtp.mails().into_iter().filter(|mail| mail.to == OWNER);
@@ -139,6 +151,7 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
     let heartbeats = owner.receiver.inbox().heartbeats;
 
     // The first frontend is lost with its disk, and the second one takes over.
+    owner.is_on_record("replica_down orderB").await;
     shop.kill("frontend").await;
     shop.wipe("frontend");
     assert_has(
@@ -147,6 +160,7 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
     );
     owner.is_told("replica_down frontend", &["begins"]).await;
     // The second one restarts alone, so it has only its file.
+    owner.is_on_record("replica_down frontend").await;
     shop.stop("frontendB").await;
     shop.restart("frontendB").await;
     shop.restart("frontend").await;

@@ -41,6 +41,7 @@ async fn no_last_change_is_missed_when_the_receiver_and_a_frontend_fail() {
     let second = PlacedOrder::place(&service, &[(2, 1)], None).await;
     second.advance(&service, "packed").await;
     owner.is_told("webhook", &ONCE[..1]).await;
+    owner.is_on_record("webhook").await;
 
     // The other frontend goes on from the stored cursor.
     service.shop.kill(FRONTENDS[0]).await;
