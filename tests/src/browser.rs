@@ -85,8 +85,9 @@ impl Browser<'_> {
     pub async fn runs(&self, body: &str, arguments: &[Value]) -> Value {
         let script = format!(
             "const done = arguments[arguments.length - 1];\n\
+             const at = () => `at ${{location.href}}: ${{document.body?.innerText.slice(0, 500)}}`;\n\
              (async (...given) => {{ {body} }})(...[...arguments].slice(0, -1))\n\
-             .then((value) => done({{ value: value ?? null }}), (error) => done({{ error: String(error) }}));"
+             .then((value) => done({{ value: value ?? null }}), (error) => done({{ error: `${{error}} ${{at()}}` }}));"
         );
         let mut answer = self.post("/execute/async", json!({"script": script, "args": arguments})).await;
         assert!(answer.get("error").is_none(), "{answer} in {body}");

@@ -49,7 +49,9 @@ async fn a_double_click_is_one_copy(engine: Engine) {
     let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     browser.opens(&format!("{url}/books/11")).await;
+    browser.says(".buy .now", "Buy now").await;
     let clicks = "
+        while (document.readyState !== 'complete') await new Promise(requestAnimationFrame);
         const { fetch } = window;
         let asked = 0;
         window.fetch = (...given) => (asked += 1, fetch(...given));
