@@ -71,7 +71,7 @@ pub(crate) struct LineItem {
     pub(crate) total_service_charge_money: Option<Money>,
 }
 
-/// A payment.
+/// One payment towards an order, such as cash or a card.
 #[derive(Deserialize)]
 pub(crate) struct Tender {
     pub(crate) created_at: Option<String>,

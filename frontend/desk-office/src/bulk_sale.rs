@@ -12,7 +12,7 @@ use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::page::{Notice, PageResult};
 use domain::note::Note;
 use domain::{Problem, topic};
-use form::{SaleForm, Step};
+use form::{SaleForm, SaleStep};
 use page::SalePage;
 use pricing::Scope;
 use shop::ObjectsError;
@@ -32,9 +32,9 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
 
 pub(crate) async fn submit(AdministratorForm(desk, mut form): AdministratorForm<SaleForm>) -> PageResult {
     let settings = desk.loaded_settings().await?;
-    let is_outdated = form.what == Step::Save && form.previewed != form.digest();
+    let is_outdated = form.what == SaleStep::Save && form.previewed != form.digest();
     if is_outdated {
-        (form.what, form.progress) = (Step::Preview, String::new());
+        (form.what, form.progress) = (SaleStep::Preview, String::new());
     }
     let (scope, action) = match form.read(&desk, &settings) {
         Ok(request) => request,
@@ -42,7 +42,7 @@ pub(crate) async fn submit(AdministratorForm(desk, mut form): AdministratorForm<
     };
     let sale = BulkSale { id: form.sale_id(), books: books(&desk, &scope)?, action, by: desk.who().clone() };
     let all = estimated_books(&desk, &sale.books).await;
-    if form.progress.is_empty() && !matches!(form.what, Step::Preview | Step::Ask) {
+    if form.progress.is_empty() && !matches!(form.what, SaleStep::Preview | SaleStep::Ask) {
         record(&desk, &scope, &sale.action).await;
         // Until the page with the progress has arrived, a reload would show the preview again, as if nothing had changed.
         if all > MAX_BOOKS as u64 {

@@ -26,7 +26,7 @@ pub(crate) struct SaleForm {
     pub(super) replace: String,
     /// The [`Self::digest`] of the preview that the operator has seen.
     pub(super) previewed: String,
-    pub(super) what: Step,
+    pub(super) what: SaleStep,
     /// The time at which the page was made. The ids of its bulk sales follow from it, so a double click makes only one.
     pub(super) key: u64,
     /// The id of the bulk sale that can be undone.
@@ -34,13 +34,13 @@ pub(crate) struct SaleForm {
     /// The [`Progress`] so far, as JSON; empty in the first request.
     pub(super) progress: String,
     /// The step that has led to the page, and its number of books. That is missing if the step was left unfinished.
-    pub(super) done: Option<Step>,
+    pub(super) done: Option<SaleStep>,
     pub(super) count: Option<u64>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(super) enum Step {
+pub(super) enum SaleStep {
     #[default]
     Preview,
     Save,
@@ -50,7 +50,7 @@ pub(super) enum Step {
     Ask,
 }
 
-impl Step {
+impl SaleStep {
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Preview => "preview",
@@ -104,7 +104,7 @@ impl SaleForm {
     pub(super) fn result_href(&self, books: Option<u32>) -> String {
         let pair = |(name, value)| format!("&{name}={}", utf8_percent_encode(value, NON_ALPHANUMERIC));
         let choices: String = self.choices().into_iter().filter(|(_, value)| !value.is_empty()).map(pair).collect();
-        let undo = if self.what == Step::Undo { self.undo.unwrap_or_default() } else { self.sale_id() };
+        let undo = if self.what == SaleStep::Undo { self.undo.unwrap_or_default() } else { self.sale_id() };
         let count = books.map(|books| format!("&count={books}")).unwrap_or_default();
         format!("{PATH}?done={}&key={}&undo={undo}{count}{choices}", self.what.name(), self.key)
     }
@@ -113,11 +113,11 @@ impl SaleForm {
         let missing = |field| vec![Error::in_field(field, desk.texts.desk_books().unreadable_form())];
         let scope = read_scope(&self.scope).ok_or_else(|| missing("scope"))?;
         let action = match self.what {
-            Step::Preview => BulkAction::Preview(self.read_reduction(desk, settings)?),
-            Step::Save => BulkAction::Reduce(self.read_reduction(desk, settings)?),
-            Step::Ask => BulkAction::CountSales,
-            Step::End => BulkAction::End,
-            Step::Undo => BulkAction::Undo {
+            SaleStep::Preview => BulkAction::Preview(self.read_reduction(desk, settings)?),
+            SaleStep::Save => BulkAction::Reduce(self.read_reduction(desk, settings)?),
+            SaleStep::Ask => BulkAction::CountSales,
+            SaleStep::End => BulkAction::End,
+            SaleStep::Undo => BulkAction::Undo {
                 bulk: self.undo.ok_or_else(|| missing(""))?,
                 limit: settings.sale_limit(&desk.shop.currency),
             },

@@ -1,6 +1,6 @@
 //! The pages of a bulk sale: the form with its preview or result, and the progress.
 
-use super::form::{SaleForm, Step};
+use super::form::{SaleForm, SaleStep};
 use crate::promotions::rows::Row;
 use crate::scope_form::{read_scope, scope_name};
 use actix_web::HttpResponse;
@@ -36,7 +36,7 @@ pub(super) struct SalePage<'a> {
 }
 
 struct NextStep {
-    step: Step,
+    step: SaleStep,
     key: u64,
     label: &'static str,
 }
@@ -86,18 +86,18 @@ impl<'a> SalePage<'a> {
     pub(super) fn with_result(self, desk: &Desk) -> Self {
         let words = desk.texts.desk_discounts();
         let (notice, can_undo) = match (self.form.done, self.form.count) {
-            (None | Some(Step::Preview | Step::Ask), _) => return self,
+            (None | Some(SaleStep::Preview | SaleStep::Ask), _) => return self,
             (Some(step), None) => {
                 // With its key, the rest joins the first part, and one undo takes back both.
                 let next = NextStep { step, key: self.form.key, label: desk.texts.desk_till().go_on() };
                 let notice = Some(Notice::refusal(words.unfinished()));
                 return Self { notice, undo: self.form.undo, next: Some(next), ..self };
             }
-            (Some(Step::Save), Some(books)) => (Notice::done(words.sale_saved().format(books)), true),
-            (Some(Step::End), Some(0)) => (Notice::refusal(words.nothing_to_end()), false),
-            (Some(Step::End), Some(books)) => (Notice::done(words.sale_ended().format(books)), true),
-            (Some(Step::Undo), Some(0)) => (Notice::refusal(words.nothing_undone()), false),
-            (Some(Step::Undo), Some(books)) => (Notice::done(words.sale_undone().format(books)), false),
+            (Some(SaleStep::Save), Some(books)) => (Notice::done(words.sale_saved().format(books)), true),
+            (Some(SaleStep::End), Some(0)) => (Notice::refusal(words.nothing_to_end()), false),
+            (Some(SaleStep::End), Some(books)) => (Notice::done(words.sale_ended().format(books)), true),
+            (Some(SaleStep::Undo), Some(0)) => (Notice::refusal(words.nothing_undone()), false),
+            (Some(SaleStep::Undo), Some(books)) => (Notice::done(words.sale_undone().format(books)), false),
         };
         Self { notice: Some(notice), undo: self.form.undo.filter(|_| can_undo), ..self }
     }
@@ -109,7 +109,7 @@ impl<'a> SalePage<'a> {
         }
         let scope = read_scope(&self.form.scope).map(|scope| scope_name(desk, &scope)).unwrap_or_default();
         let notice = Notice::refusal(words.would_end(books.into(), desk.texts.number(books.into()), scope));
-        let next = NextStep { step: Step::End, key: self.key, label: words.end_them() };
+        let next = NextStep { step: SaleStep::End, key: self.key, label: words.end_them() };
         Self { notice: Some(notice), next: Some(next), ..self }
     }
 
@@ -177,8 +177,8 @@ pub(super) fn show_progress(
 ) -> HttpResponse {
     let words = desk.texts.desk_discounts();
     let title = match form.what {
-        Step::Preview | Step::Ask => words.checking_prices(),
-        Step::Save | Step::End | Step::Undo => words.changing_prices(),
+        SaleStep::Preview | SaleStep::Ask => words.checking_prices(),
+        SaleStep::Save | SaleStep::End | SaleStep::Undo => words.changing_prices(),
     };
     let done = u64::from(progress.read);
     let all = all.max(done);

@@ -76,9 +76,10 @@ impl Till {
         sales.retain(|order| order.fulfilment() != Fulfilment::Cancelled);
         sales.retain(|order| order.events.iter().all(|event| event.by.as_str() != LINK_NAME));
         // Only a fetched line has an exact time.
-        let asked = questions.values().map(|question| &question.line).filter(|line| line.at_ms < line.until_ms);
+        let doubtful_lines =
+            questions.values().map(|question| &question.line).filter(|line| line.at_ms < line.until_ms);
         let sold = sales.iter().filter_map(|order| order.till_receipt());
-        Ok(sold.chain(asked.map(|line| line.receipt.as_str())).map(Into::into).collect())
+        Ok(sold.chain(doubtful_lines.map(|line| line.receipt.as_str())).map(Into::into).collect())
     }
 
     /// Returns a return for each of these cancelled lines that has been imported.
