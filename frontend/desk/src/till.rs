@@ -50,6 +50,15 @@ struct Report {
     link: Option<Link>,
     /// The lines whose answers can be undone, as JSON.
     reopen: Option<String>,
+    confirmation: Option<Confirmation>,
+}
+
+/// An answer to many questions that is not carried out yet, because it can't be undone.
+struct Confirmation {
+    question: String,
+    label: &'static str,
+    /// The value of the form's field `answer`.
+    answer: String,
 }
 
 impl From<Notice> for Report {

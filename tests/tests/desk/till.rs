@@ -146,6 +146,22 @@ async fn asks_about_counts_returns_and_used_copies() {
 
 #[tokio::test]
 #[ignore = "slow"]
+async fn putting_all_returns_back_needs_a_confirmation() {
+    let service = open(small_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    let page = import(desk, &(row("R1", KIM, -1) + &row("R2", KIM, -1))).await;
+    let for_all = between(between(&page.text, "For all 2:", "</header>"), r#"name="confirm" value=""#, r#"""#);
+
+    let question = submit(desk, &page, PAGE, &[("confirm", for_all)]).await;
+    question.has_text(&["Do all 2 returns go back on sale?"]);
+    assert_stock(&api, [(5, 0), (1, 0), (1, 0)]).await;
+
+    submit(desk, &question, PAGE, &[]).await.has_text(&["The stock has been updated"]);
+    assert_stock(&api, [(5, 0), (3, 0), (1, 0)]).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
 async fn a_long_file_fills_the_questions_and_can_be_undone() {
     let service = open(small_shop()).await;
     let desk = &service.desk;

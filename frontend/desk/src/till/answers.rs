@@ -1,6 +1,6 @@
 //! Takes the answers to questions about a till's sales, and undoes them.
 
-use super::{Report, till_page};
+use super::{Confirmation, Report, till_page};
 use crate::access::SellerForm;
 use crate::orders::work_lists;
 use crate::page::{Notice, PageResult};
@@ -21,6 +21,8 @@ pub(crate) const FORM_BYTES: usize = 512 * 1024;
 pub(crate) struct AnswerForm {
     /// [`form_value`]s, with commas between them.
     answer: String,
+    /// The same, for answers that staff have yet to confirm.
+    confirm: String,
     /// Tickets with their lines, as JSON.
     reopen: String,
 }
@@ -81,10 +83,28 @@ pub(crate) async fn submit(SellerForm(desk, form): SellerForm<AnswerForm>) -> Pa
         };
         return till_page(&desk, StatusCode::OK, notice.into()).await;
     }
+    if !form.confirm.is_empty() {
+        let confirmation = confirmation(texts, form.confirm).ok_or_else(invalid)?;
+        let report = Report { confirmation: Some(confirmation), ..Report::default() };
+        return till_page(&desk, StatusCode::OK, report).await;
+    }
     let answers: Vec<_> = form.answer.split(',').map(parse_answer).collect::<Option<_>>().ok_or_else(invalid)?;
     let outcomes = till.answer(&answers, desk.who()).await?;
     let status = outcomes.iter().find_map(|outcome| outcome.as_ref().err()).map_or(StatusCode::OK, status_of);
     till_page(&desk, status, report(texts, outcomes)).await
+}
+
+fn confirmation(texts: Texts, answer: String) -> Option<Confirmation> {
+    let words = texts.desk_till();
+    let answers: Vec<_> = answer.split(',').map(parse_answer).collect::<Option<_>>()?;
+    let are_all = |expected: Answer| answers.iter().all(|(_, answer)| *answer == expected);
+    if are_all(Answer::Reshelve) {
+        Some(Confirmation { question: words.confirm_reshelve(answers.len()), label: words.reshelve_all(), answer })
+    } else if are_all(Answer::Gone) {
+        Some(Confirmation { question: words.confirm_gone(answers.len()), label: words.all_gone(), answer })
+    } else {
+        None
+    }
 }
 
 fn report(texts: Texts, outcomes: Vec<Result<AnswerOutcome, Problem>>) -> Report {

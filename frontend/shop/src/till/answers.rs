@@ -56,6 +56,22 @@ pub enum Answer {
     Reshelve,
 }
 
+impl Answer {
+    /// Whether it corrects the stock in a way that [`Till::reopen`] can't undo.
+    pub const fn is_final(self) -> bool {
+        match self {
+            Self::Gone | Self::ReservedIsGone | Self::Reshelve => true,
+            Self::Dismiss
+            | Self::Record
+            | Self::Book(_)
+            | Self::SameAs(_)
+            | Self::OwnSale
+            | Self::OwnReceipt
+            | Self::SoldAfterCount(_) => false,
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnswerOutcome {
     /// The line was sold or dismissed. [`Till::reopen`] undoes that.

@@ -252,6 +252,14 @@ texts! {
             de "Eine frühere Antwort wurde unterbrochen, während sie den Bestand änderte.";
         record: en "Record it", de "Buchen";
         for_all(questions): en "For all {questions}:", de "Für alle {questions}:";
+        confirm_reshelve(returns):
+            en "Do all {returns} returns go back on sale? Check that each book is on the shelf. This can’t be undone.",
+            de "Kommen alle {returns} Rückgaben wieder in den Verkauf? Prüfen Sie, ob jedes Buch im Regal steht. Das lässt sich nicht rückgängig machen.";
+        reshelve_all: en "Yes, put them all back on sale", de "Ja, alle wieder in den Verkauf";
+        confirm_gone(sales):
+            en "Remove the copies of all {sales} sales from stock? This can’t be undone.",
+            de "Die Exemplare aller {sales} Verkäufe ausbuchen? Das lässt sich nicht rückgängig machen.";
+        all_gone: en "Yes, remove them all", de "Ja, alle ausbuchen";
         answered(questions):
             en { One: "{questions} question is settled.", Other: "{questions} questions are settled." },
             de { One: "{questions} Rückfrage ist erledigt.", Other: "{questions} Rückfragen sind erledigt." };
