@@ -6,6 +6,7 @@ mod cache;
 mod carts;
 mod checkout;
 mod checkout_shared;
+mod checkout_writes;
 mod connections;
 mod desk;
 mod failover;
@@ -63,6 +64,8 @@ pub(crate) enum Name {
     Checkout,
     /// The rate of these purchases with PostgreSQL, compared with the baseline
     CheckoutShared,
+    /// The bytes and the processor time of such a purchase after 10,000 others, compared with the baseline
+    CheckoutWrites,
     /// Purchases while the off-site copy is sent, compared with a shop without one. Needs minio
     Offsite,
     /// The time from the last of 18,000 such purchases to the last mail
@@ -159,6 +162,7 @@ pub(crate) async fn measure(
         Name::Outbox => outbox::measure(setting).await,
         Name::Storage => storage::measure(setting).await,
         Name::Home => home::measure(setting).await,
+        Name::CheckoutWrites => checkout_writes::measure(setting).await,
         Name::Idle => idle::measure(setting).await,
         Name::Baseline => baseline::measure(setting).await,
         #[cfg(target_os = "linux")]
