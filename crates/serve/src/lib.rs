@@ -31,6 +31,7 @@ pub mod idle;
 pub mod input;
 pub mod intent;
 pub mod keyed_lock;
+mod memory;
 pub mod origin;
 mod paged;
 pub mod params;
@@ -64,9 +65,3 @@ pub use reply::{ClassicRefusal, ErrorStyle, Refusal, extractor_config};
 pub use server::{Bound, Limits, PublicPortError, ServeError, Server, Stopper};
 pub use shared_addresses::SharedAddresses;
 pub use task;
-
-/// The allocator of every server. The C library's allocator does not return the memory of a burst: a catalog that has imported
-/// a million titles would stay at four times the size of its data. jemalloc returns it too, but takes a minute to build.
-/// Huge pages are turned off (`no_thp`), because they double the memory of an idle catalog.
-#[global_allocator]
-static MEMORY: mimalloc::MiMalloc = mimalloc::MiMalloc;

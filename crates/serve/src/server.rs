@@ -17,7 +17,7 @@ use crate::certificate::Certificate;
 use crate::connection_slots::{ConnectionSlots, raise_file_limit};
 use crate::health::{self, Readiness};
 use crate::reply::{ErrorStyle, extractor_config};
-use crate::{SharedAddresses, endpoint, input, telemetry, tls};
+use crate::{SharedAddresses, endpoint, input, memory, telemetry, tls};
 use actix_web::App;
 use actix_web::dev::ServerHandle;
 use actix_web::web::{Data, ServiceConfig};
@@ -212,7 +212,9 @@ impl Bound {
         let mut stop_signals = StopSignals::listen(stopper).map_err(failed)?;
         let handle = http.handle();
         crate::idle::enable();
-        let upkeep = task::spawn(telemetry::upkeep());
+        let upkeep = task::spawn(async {
+            tokio::join!(telemetry::upkeep(), memory::keep_returning());
+        });
         tracing::info!(%address, "listening");
 
         let outcome = tokio::select! {
