@@ -32,7 +32,9 @@ pub const KIND: Kind = Kind {
         replica::FACT_TABLE,
         replica::ROW_CHANGE_TABLE,
         include_str!("../../tables/4_object_changes.sql"),
+        concat!(include_str!("../../tables/5_appended_objects.sql"), include_str!("../../tables/4_object_changes.sql")),
     ],
+    pages: replica::Pages::FOR_PURCHASES,
     shared: Some(SHARED),
     export: Export { table: "object", rows: export, rows_by_key: export_by_key, layout: Some(export_layout) },
     own_table: "object",
@@ -280,6 +282,27 @@ mod tests {
         assert_eq!(saved(&cart), (0, 0));
         assert_eq!(empty_since(&objects, 6).expect("read"), []);
         assert_eq!(empty_since(&objects, 7).expect("read").len(), 1);
+    }
+
+    #[test]
+    fn objects_of_an_earlier_version_are_kept_and_their_changes_are_noted() {
+        let objects = Connection::open_in_memory().expect("opens");
+        let (earlier, later) = KIND.tables.split_at(6);
+        objects.execute_batch(&earlier.concat()).expect("makes its tables");
+        objects.execute("insert into object values ('cart/a', 3, 'old', x'01', 7)", ()).expect("inserts");
+        objects.execute_batch(&later.concat()).expect("migrates");
+
+        let text = |query| objects.query_row(query, (), |row| row.get::<_, String>(0)).expect("reads");
+        assert_eq!(
+            text("select concat_ws(' ', key, bucket, body, hex(digest), empty_since) from object"),
+            "cart/a 3 old 01 7"
+        );
+        objects.execute("insert into object values ('cart/b', 3, 'new', x'02', null)", ()).expect("inserts");
+        objects.execute("update object set body = 'new' where key = 'cart/a'", ()).expect("updates");
+        assert_eq!(
+            text("select group_concat(key, ' ' order by seq) from row_change where key <> ''"),
+            "cart/a cart/b cart/a"
+        );
     }
 
     #[test]

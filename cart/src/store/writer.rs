@@ -11,7 +11,7 @@ use crate::store::tables;
 use cluster::StoreAddress;
 use crdt::{Actor, Content, Context};
 use quorum::Hints;
-use replica::{Checkpoints, Database, ReadError, Readers, Shared, SizeLimit, WriteError};
+use replica::{Checkpoints, ReadError, Readers, Shared, SizeLimit, WriteError};
 use serve::clock;
 use serve::command_line::Fatal;
 use sql::Data;
@@ -76,7 +76,7 @@ impl Store {
         me: Identity,
         actor: Actor,
     ) -> Result<(Self, WriterThread), Fatal> {
-        let database = Database::open(directory, tables::KIND.file, tables::KIND.tables)?;
+        let database = tables::KIND.open(directory)?;
         room.map_or(Ok(()), |room| room.limit(&database.writer)).map_err(ReadError::from)?;
         let mut digests = Digests::default();
         let read = tables::each_digest(&database.writer, |bucket, key, state| digests.add(bucket, key, state));

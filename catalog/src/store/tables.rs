@@ -80,6 +80,7 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/12_balance.sql"),
         include_str!("../../tables/13_heirs.sql"),
     ],
+    pages: replica::Pages::FOR_IMPORTS,
     shared: Some(SharedTables {
         schema: "bookend_catalog",
         steps: &[

@@ -27,13 +27,29 @@ pub const SHARED_JOURNAL_TABLES: &str = include_str!("../tables/postgres/1_journ
 /// Deleted content is overwritten, because it may be personal data.
 const DURABLE: &str = "pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0;
     pragma journal_size_limit = 33554432; pragma secure_delete = on";
-/// The page size of a new database. A sale changes a few bytes in each of several pages, and a commit writes whole pages.
-/// With 4 KiB, imports are a tenth faster, but purchases a seventh slower. Pages of 1 KiB need more system calls.
-const PAGE_BYTES: u32 = 2048;
+/// A reader's cache in KiB: enough for the inner pages of the indexes, which random keys need, and for many leaf pages.
+const READER_CACHE_KIB: i32 = 16_384;
 /// Maximum time that a connection waits for a lock. Only a checkpoint or an operator's tool ever holds one.
 pub(crate) const LOCKED: Duration = Duration::from_secs(5);
 /// Maximum cached statements per connection, more than any tier has.
 const MAX_STATEMENTS: usize = 64;
+
+/// The size of a new database's pages, and the cache of its writer.
+///
+/// A purchase changes a few bytes in each of many pages, and a commit writes whole pages. After most commits, SQLite also walks
+/// through all cached pages. So purchases want both to be small, and imports want both to be large.
+#[derive(Clone, Copy, Debug)]
+pub struct Pages {
+    bytes: u32,
+    cache_kib: i32,
+}
+
+impl Pages {
+    /// A checkout writes a third less than with pages of 2 KiB, in a few more system calls.
+    pub const FOR_PURCHASES: Self = Self { bytes: 1024, cache_kib: 2048 };
+    /// With pages of 4 KiB, imports are a tenth faster, but purchases a seventh slower.
+    pub const FOR_IMPORTS: Self = Self { bytes: 2048, cache_kib: 16_384 };
+}
 
 /// Why a replica's data can't be opened.
 #[derive(Debug, thiserror::Error)]
@@ -99,13 +115,18 @@ pub struct Database {
 impl Database {
     /// Opens `directory/file`, creates both if they do not exist, and migrates the tables to this version.
     pub fn open(directory: &Path, file: &str, tables: Tables) -> Result<Self, OpenError> {
+        Self::open_with(directory, file, tables, Pages::FOR_IMPORTS)
+    }
+
+    /// Like [`Self::open`]. An existing database keeps the size of its pages.
+    pub fn open_with(directory: &Path, file: &str, tables: Tables, pages: Pages) -> Result<Self, OpenError> {
         let path = directory.join(file);
         let lock = lock(directory)?;
         write_log_again(&path).map_err(|error| OpenError::Log(path.clone(), error))?;
         let broken = |error: rusqlite::Error| OpenError::Database(path.clone(), error.into());
         let mut writer = Connection::open(&path).map_err(broken)?;
-        writer.pragma_update(None, "page_size", PAGE_BYTES).map_err(broken)?;
-        configure(&writer).map_err(broken)?;
+        writer.pragma_update(None, "page_size", pages.bytes).map_err(broken)?;
+        configure(&writer, pages.cache_kib).map_err(broken)?;
         // Closing would ignore the errors of its checkpoint.
         writer.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true).map_err(broken)?;
         writer.execute_batch(DURABLE).map_err(broken)?;
@@ -134,17 +155,16 @@ pub(crate) fn read_only(directory: &Path, file: &str) -> Result<Connection, Open
 /// Opens a read-only connection.
 pub(crate) fn reader(path: &Path) -> rusqlite::Result<Connection> {
     let reader = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX)?;
-    configure(&reader)?;
+    configure(&reader, READER_CACHE_KIB)?;
     Ok(reader)
 }
 
-fn configure(connection: &Connection) -> rusqlite::Result<()> {
+fn configure(connection: &Connection, cache_kib: i32) -> rusqlite::Result<()> {
     connection.busy_timeout(LOCKED)?;
     // Otherwise SQLite might prepare a statement again whenever its parameters change.
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true)?;
     connection.set_prepared_statement_cache_capacity(MAX_STATEMENTS);
-    // In KiB: enough for the inner pages of the indexes, which random keys need, and for many leaf pages.
-    connection.pragma_update(None, "cache_size", -16_384)
+    connection.pragma_update(None, "cache_size", -cache_kib)
 }
 
 fn migrate(writer: &mut Connection, statements: &str, version: usize) -> rusqlite::Result<()> {

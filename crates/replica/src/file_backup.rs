@@ -264,6 +264,7 @@ mod tests {
         any_row: "select 1 from retired limit 1",
         contradicts_secret: None,
         identity_table: "identity",
+        pages: crate::Pages::FOR_IMPORTS,
         export: crate::Export {
             table: "none",
             rows: |_, _| Ok(Vec::new()),

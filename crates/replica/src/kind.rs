@@ -1,12 +1,12 @@
 //! Describes the data of each tier, for all code that opens them.
 
-use crate::database::{OpenError, Tables};
+use crate::database::{Database, OpenError, Pages, Tables};
 use crate::link::Pushes;
 use crate::{DataPlace, Export, OfflineReader};
 use cluster::{Tier, Token};
 use serve::command_line::ReplicaConfig;
 use sql::{Data, SharedTables};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Returns whether the content of the data shows that it was written with another secret than this one.
 pub type SecretCheck = fn(&dyn Data, &Token) -> sql::Result<bool>;
@@ -19,6 +19,7 @@ pub struct Kind {
     pub file: &'static str,
     /// Its tables. Those of the journal come first, if there is one.
     pub tables: Tables,
+    pub pages: Pages,
     /// The same tables in a PostgreSQL that all replicas of the tier share; `None` if that is not supported.
     pub shared: Option<SharedTables>,
     /// A table that only this tier has.
@@ -44,6 +45,11 @@ pub struct Journalled {
 }
 
 impl Kind {
+    /// Opens the database in this directory for writing, and creates or migrates it.
+    pub fn open(&self, directory: &Path) -> Result<Database, OpenError> {
+        Database::open_with(directory, self.file, self.tables, self.pages)
+    }
+
     /// Checks that the data of a replica is in a file.
     pub(crate) fn has_file(&self, config: &ReplicaConfig) -> Result<(), OpenError> {
         let is_shared = self.shared.is_some() && config.roster.store().is_some();

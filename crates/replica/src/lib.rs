@@ -39,7 +39,7 @@ mod writer;
 
 pub use checkpoint::{Checkpoints, truncate_log};
 pub use copies::BackupCommand;
-pub use database::{Database, JOURNAL_TABLES, OpenError, RETIRED_TABLE, SHARED_JOURNAL_TABLES, Tables};
+pub use database::{Database, JOURNAL_TABLES, OpenError, Pages, RETIRED_TABLE, SHARED_JOURNAL_TABLES, Tables};
 pub use engine::Shared;
 pub use export::{
     EntriesQuery, Export, ExportQuery, Exporter, Holders, Overview, OverviewQuery, RowsQuery, export_endpoints,

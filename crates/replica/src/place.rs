@@ -108,7 +108,7 @@ impl DataPlace {
                 _lock: None,
             });
         }
-        let Database { writer, lock, .. } = Database::open(&self.directory(), self.kind.file, self.kind.tables)?;
+        let Database { writer, lock, .. } = self.kind.open(&self.directory())?;
         Ok(OpenData { connection: Reader::File(writer), location: self.to_string(), _lock: Some(lock) })
     }
 

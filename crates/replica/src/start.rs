@@ -5,7 +5,7 @@ use crate::engine::{Engine, Own, Shared};
 use crate::http::{Evidence, HeadsReport};
 use crate::replica::{Peers, Published, Replica};
 use crate::restore::RestoreWatch;
-use crate::{Database, Journalled, OpenError, SizeLimit, Stored, shared, store, witness::WitnessFile, writer::Writer};
+use crate::{Journalled, OpenError, SizeLimit, Stored, shared, store, witness::WitnessFile, writer::Writer};
 use cluster::{Member, Paths, StoreAddress};
 use domain::timeouts;
 use futures::future::join_all;
@@ -115,7 +115,7 @@ impl<M: Stored> Replica<M> {
             return shared::start(database, watch, tables, &readiness, setup.is_loading);
         }
         let directory = setup.paths.replica_dir(&setup.member.name);
-        let database = Database::open(&directory, setup.data.kind.file, setup.data.kind.tables)?;
+        let database = setup.data.kind.open(&directory)?;
         let broken = |error| OpenError::Database(directory.join(setup.data.kind.file), error);
         setup.room.map_or(Ok(()), |room| room.limit(&database.writer)).map_err(|error| broken(error.into()))?;
         let held = store::held(&database.writer).map_err(broken)?;

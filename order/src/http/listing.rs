@@ -20,7 +20,7 @@ use std::time::Duration;
 /// Maximum time that a query waits for the entries of other replicas.
 const ENTRY_WAIT: Duration = Duration::from_millis(250);
 /// Maximum customers of one response. Their terms are stored in one batch, for which purchases wait.
-const MAX_UNINDEXED: u32 = 50;
+const MAX_UNINDEXED: u32 = 250;
 
 type Answer<T> = Result<Json<Response<T>>, Refusal>;
 

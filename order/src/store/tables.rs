@@ -7,13 +7,13 @@ pub(super) mod listing;
 mod machine;
 
 use cluster::Tier;
-use domain::order::ListPosition;
+use domain::order::{ListPosition, Order};
 use domain::sale::SaleRef;
 use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
 use journal::ActorId;
 use listing::Entries;
 use order_rules::listing::entry::Entry;
-use order_rules::{Ledger, StoredOrder};
+use order_rules::{Batch, StoredOrder};
 use replica::{Journalled, Kind, Pushes};
 use sql::{
     Data, Params, Row, SharedTables, Value, Valued as _, all, each, first, json, of_each, only, parsed, read_json,
@@ -47,7 +47,9 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/10_relist.sql"),
         replica::ROW_CHANGE_TABLE,
         include_str!("../../tables/11_customer_changes.sql"),
+        include_str!("../../tables/12_number_periods.sql"),
     ],
+    pages: replica::Pages::FOR_PURCHASES,
     shared: Some(SharedTables {
         schema: "bookend_order",
         steps: &[
@@ -93,6 +95,8 @@ const SET_ORDER: &str = "insert into orders (id, number, body, placed, sales, bu
         number = excluded.number, body = excluded.body, placed = excluded.placed, sales = excluded.sales,
         buyer = excluded.buyer, created_ms = excluded.created_ms, fulfilment = excluded.fulfilment,
         listing = excluded.listing";
+// Most changes of an order leave its indexed columns alone. Setting them anyway would write pages of their indexes.
+const SET_BODY: &str = "update orders set number = ?2, body = ?3, placed = ?4, sales = ?5, listing = ?6 where id = ?1";
 const BY_NUMBER: &str = "select order_id from number where number = ?1 order by order_id limit 1";
 const SET_NUMBER: &str = "insert into number (number, order_id) values (?1, ?2) on conflict do nothing";
 const ADD_SALE: &str = "insert into sale (actor, seq, order_id) values (?1, ?2, ?3) on conflict do nothing";
@@ -126,6 +130,7 @@ const COUNT: &str = "select count(*) as orders from orders";
 const STATEMENTS: &[&str] = &[
     LOAD,
     SET_ORDER,
+    SET_BODY,
     BY_NUMBER,
     SET_NUMBER,
     ADD_SALE,
@@ -155,8 +160,28 @@ fn read_order(row: &Row<'_>) -> sql::Result<StoredOrder> {
 /// The tables, for the decisions of `orders`.
 struct Tables<'a> {
     data: &'a dyn Data,
-    /// The stored entries of the orders that were loaded.
-    entries: RefCell<Entries>,
+    before: RefCell<Before>,
+}
+
+/// What the tables had about the orders of a batch before it.
+#[derive(Default)]
+struct Before {
+    entries: Entries,
+    columns: BTreeMap<OrderId, IndexedColumns>,
+}
+
+/// The columns of an order that have an index, besides its id.
+#[derive(PartialEq, Eq)]
+struct IndexedColumns {
+    buyer: Buyer,
+    created_ms: u64,
+    fulfilment: Fulfilment,
+}
+
+impl IndexedColumns {
+    fn from_order(order: &Order) -> Self {
+        Self { buyer: order.buyer.clone(), created_ms: order.created_ms, fulfilment: order.fulfilment() }
+    }
 }
 
 impl order_rules::Rows for Tables<'_> {
@@ -166,7 +191,9 @@ impl order_rules::Rows for Tables<'_> {
         let ids: Vec<String> = orders.iter().map(ToString::to_string).collect();
         of_each(self.data, LOAD, &ids, |row| {
             let stored = read_order(row)?;
-            self.entries.borrow_mut().extend(listing::read_entry(row)?.map(|entry| (stored.order.id, entry)));
+            let mut before = self.before.borrow_mut();
+            before.entries.extend(listing::read_entry(row)?.map(|entry| (stored.order.id, entry)));
+            before.columns.insert(stored.order.id, IndexedColumns::from_order(&stored.order));
             Ok(stored)
         })
     }
@@ -204,15 +231,23 @@ impl Params for OrderRow<'_> {
 }
 
 /// Saves the changed orders of a batch. One without an entry is listed later.
-fn save(to: &dyn Data, ledger: &Ledger, compared: &BTreeMap<ActorId, u64>, entries: &Entries) -> sql::Result<()> {
+fn save(to: &dyn Data, batch: &Batch, before: &Before, entries: &Entries) -> sql::Result<()> {
+    let ledger = batch.ledger();
     let changed = || ledger.changed_orders();
-    each(to, SET_ORDER, changed().map(|stored| OrderRow(stored, entries.get(&stored.order.id))))?;
+    let has_same_columns = |order: &Order| before.columns.get(&order.id) == Some(&IndexedColumns::from_order(order));
+    let (in_place, moved): (Vec<_>, Vec<_>) = changed().partition(|stored| has_same_columns(&stored.order));
+    each(to, SET_ORDER, moved.into_iter().map(|stored| OrderRow(stored, entries.get(&stored.order.id))))?;
+    let bodies = in_place.into_iter().map(|StoredOrder { order, placed, sales }| {
+        let listing = entries.get(&order.id).map(json);
+        (order.id.to_string(), order.number.0, json(order), json(placed), json(&Vec::from_iter(sales)), listing)
+    });
+    each(to, SET_BODY, bodies)?;
     let numbers = changed().flat_map(|StoredOrder { order, .. }| {
         std::iter::once(&order.number).chain(&order.also).map(|number| (number.0, order.id.to_string()))
     });
     each(to, SET_NUMBER, numbers)?;
     each(to, ADD_SALE, ledger.heard.iter().map(|(at, order)| (at.actor.to_string(), at.seq, order.to_string())))?;
-    each(to, SET_COMPARED, compared.iter().map(|(actor, seq)| (actor.to_string(), *seq)))
+    each(to, SET_COMPARED, batch.compared().iter().map(|(actor, seq)| (actor.to_string(), *seq)))
 }
 
 /// These orders, by id. Unknown orders are omitted.

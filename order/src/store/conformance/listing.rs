@@ -272,6 +272,26 @@ async fn terms_without_a_period_are_found_after_the_update() {
 }
 
 #[tokio::test]
+async fn terms_sorted_by_month_are_found_after_the_update() {
+    let (engine, directory) = (Engine::sqlite(), tempfile::tempdir().expect("a directory"));
+    let tier = open(&engine, directory.path());
+    for number in [1, 20_000] {
+        tier.place(number, &[]).await;
+        tier.keep(number, "Ada").await;
+    }
+    tier.execute(tier.missing_terms().await).await;
+    tier.check_and_stop().await;
+    change_file(
+        directory.path(),
+        "update customer_term set period = created_ms / 2592000000; pragma user_version = 16",
+    );
+
+    let tier = open(&engine, directory.path());
+    assert_eq!(tier.found("ada").await, [20_000, 1]);
+    tier.check_and_stop().await;
+}
+
+#[tokio::test]
 async fn orders_of_an_earlier_version_are_listed_and_indexed() {
     let (engine, directory) = (Engine::sqlite(), tempfile::tempdir().expect("a directory"));
     fill_file(&engine, directory.path()).await;

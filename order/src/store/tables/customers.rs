@@ -16,9 +16,12 @@ const SAMPLE_SIZE: u32 = 256;
 /// Customers in one page of a backup.
 const EXPORT_PAGE_SIZE: u32 = 1000;
 
+// Every change of an order names its customers again. Writing an unchanged row would write pages of its indexes.
 const NAME: &str = "insert into customer (id, order_id, for_invoice, is_searched, is_erased, kept_ms)
     values (?1, ?2, ?3, ?4, false, 0) on conflict (id) do update set
-        order_id = excluded.order_id, for_invoice = excluded.for_invoice, is_searched = excluded.is_searched";
+        order_id = excluded.order_id, for_invoice = excluded.for_invoice, is_searched = excluded.is_searched
+    where customer.order_id is null or customer.order_id <> excluded.order_id
+        or customer.for_invoice <> excluded.for_invoice or customer.is_searched <> excluded.is_searched";
 const KEEP: &str = "insert into customer (id, sealed, is_erased, kept_ms) values (?1, ?2, false, ?3)
     on conflict (id) do update set sealed = excluded.sealed where customer.sealed is null and customer.is_erased = false";
 const ERASE: &str = "update customer set sealed = null, is_erased = true where order_id = ?1 and for_invoice = ?2";

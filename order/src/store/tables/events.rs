@@ -2,7 +2,7 @@
 
 use super::{load, read_order};
 use domain::calendar::Zone;
-use domain::event::Mail;
+use domain::event::{EventKind, Mail};
 use domain::order::{ListPosition, Order};
 use domain::{DAY_MS, OrderId};
 use order_rules::Ledger;
@@ -76,6 +76,8 @@ fn report_times(order: &Order) -> impl Iterator<Item = u64> {
     order
         .events
         .iter()
+        // No report counts mails, and every order has one.
+        .filter(|event| !matches!(event.kind, EventKind::Mailed(..)))
         .map(|event| event.clock_ms.unwrap_or(event.at_ms))
         .chain(of_documents)
         .chain(order.release().map(|(at_ms, _)| at_ms))

@@ -1,7 +1,7 @@
 //! Connects the writer to the order tables: loads and saves the data of a batch. The crate `order-rules` decides.
 
-use super::listing::{self, Entries, terms};
-use super::{Tables, customers, events, save};
+use super::listing::{self, terms};
+use super::{Before, Tables, customers, events, save};
 use cluster::ReplicaName;
 use domain::event::EventKind;
 use journal::{ActorId, Arrived};
@@ -14,13 +14,12 @@ use std::cell::RefCell;
 /// The order tables, for the writer.
 pub(crate) struct OrderTables {
     replica: ReplicaName,
-    /// The entries that the orders of the current batch had before it.
-    entries: Entries,
+    before: Before,
 }
 
 impl OrderTables {
     pub(crate) fn new(replica: ReplicaName) -> Self {
-        Self { replica, entries: Entries::new() }
+        Self { replica, before: Before::default() }
     }
 }
 
@@ -34,17 +33,17 @@ impl Stored for OrderTables {
         commands: &[Command],
         arrived: &[Arrived<Op>],
     ) -> sql::Result<Batch> {
-        let tables = Tables { data: database, entries: RefCell::default() };
+        let tables = Tables { data: database, before: RefCell::default() };
         let batch = Batch::load(&tables, commands, arrived)?;
-        self.entries = tables.entries.into_inner();
+        self.before = tables.before.into_inner();
         Ok(batch)
     }
 
     fn save(&self, database: &dyn Data, batch: &Batch) -> sql::Result<()> {
         let entries = listing::entries(batch.ledger());
-        terms::remove_outdated(database, &self.entries, &entries)?;
-        save(database, batch.ledger(), batch.compared(), &entries)?;
-        listing::save(database, batch.ledger(), &self.entries, &entries)?;
+        terms::remove_outdated(database, &self.before.entries, &entries)?;
+        save(database, batch, &self.before, &entries)?;
+        listing::save(database, batch.ledger(), &self.before.entries, &entries)?;
         events::save(database, batch.ledger())?;
         customers::save(database, batch, &entries, signed(clock::now_ms()))?;
         terms::add(database, batch.terms())
@@ -52,7 +51,7 @@ impl Stored for OrderTables {
 
     fn needs_scrub(&self, batch: &Batch) -> bool {
         batch.ledger().changed_orders().any(|stored| {
-            let had_customer = self.entries.get(&stored.order.id).is_some_and(|entry| entry.customer.is_some());
+            let had_customer = self.before.entries.get(&stored.order.id).is_some_and(|entry| entry.customer.is_some());
             had_customer && stored.order.has_event(&EventKind::Erased)
         })
     }

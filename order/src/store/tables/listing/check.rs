@@ -115,7 +115,7 @@ fn compare_terms(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) ->
         after = last.to_string();
         for (id, is_searched, terms) in page {
             match searched.remove(&id).filter(|_| is_searched) {
-                Some(entry) => expected.extend(terms.into_iter().map(|term| term_row(term, entry))),
+                Some(entry) => expected.extend(terms.into_iter().map(|term| term_row(data, term, entry))),
                 None => found.push(format!("customer data {id} is still searchable, but has been erased or replaced")),
             }
         }

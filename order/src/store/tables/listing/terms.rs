@@ -8,7 +8,12 @@ use order_rules::search::CustomerTerms;
 use sql::{Data, Row, all, each, of_each, parsed};
 use std::collections::BTreeMap;
 
-/// The length of a period, by which terms are sorted first. It is stored, so it can't change.
+/// The order numbers of a period in SQLite: those of 600 to 1,300 orders. It is stored, so it can't change.
+///
+/// Terms are random, so each new one would change another page of the table. They are therefore sorted by period first, and the new
+/// terms of a batch share the few pages of the current period. In return, a search asks each period.
+const PERIOD_NUMBERS: u64 = 16_384;
+/// The length of a period in PostgreSQL, where each period costs a search round trips, and a commit writes no whole pages.
 const PERIOD_MS: u64 = 30 * DAY_MS;
 
 const UNINDEXED: &str = "select id, sealed from customer
@@ -30,8 +35,9 @@ pub(super) const STATEMENTS: &[&str] = &[UNINDEXED, AWAITS_TERMS, TERMS, SET_TER
 pub(super) type TermRow = (u64, i64, u64, u64);
 
 /// The row by which this term finds the order of an entry.
-pub(super) const fn term_row(term: i64, entry: &Entry) -> TermRow {
-    (entry.created_ms / PERIOD_MS, term, entry.created_ms, entry.number.0)
+pub(super) fn term_row(data: &dyn Data, term: i64, entry: &Entry) -> TermRow {
+    let period = if data.is_shared() { entry.created_ms / PERIOD_MS } else { entry.number.0 / PERIOD_NUMBERS };
+    (period, term, entry.created_ms, entry.number.0)
 }
 
 /// Reads the column `terms`.
@@ -49,7 +55,7 @@ pub(crate) fn remove_outdated(to: &dyn Data, old: &Entries, new: &Entries) -> sq
     let mut rows = Vec::new();
     for (id, terms) in of_each(to, TERMS, &ids, |row| Ok((parsed::<CustomerId>(row, "id")?, read_terms(row)?)))? {
         if let Some(entry) = outdated.get(&id) {
-            rows.extend(terms.into_iter().map(|term| term_row(term, entry)));
+            rows.extend(terms.into_iter().map(|term| term_row(to, term, entry)));
         }
     }
     each(to, REMOVE_TERM, rows)?;
@@ -65,7 +71,7 @@ pub(crate) fn add(to: &dyn Data, customers: &[CustomerTerms]) -> sql::Result<()>
     let mut columns: Vec<(String, Vec<u8>)> = Vec::new();
     for (id, entry) in waiting {
         let (Some(customer), Some(entry)) = (by_id.get(&id), entry) else { continue };
-        rows.extend(customer.terms.iter().map(|term| term_row(term.0, &entry)));
+        rows.extend(customer.terms.iter().map(|term| term_row(to, term.0, &entry)));
         columns.push((id.to_string(), customer.terms.iter().flat_map(|term| term.0.to_be_bytes()).collect()));
     }
     rows.sort_unstable();
