@@ -134,7 +134,7 @@ impl FromStr for OrderId {
     }
 }
 
-/// The short number of an order, for people. Numbers increase with time.
+/// The short number of an order, for people. Numbers increase with time, as long as the catalogs hear each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct OrderNumber(pub u64);

@@ -19,6 +19,7 @@ pub struct Kind {
     pub file: &'static str,
     /// Its tables. Those of the journal come first, if there is one.
     pub tables: Tables,
+    /// The sizes that suit the tier's writes.
     pub pages: Pages,
     /// The same tables in a PostgreSQL that all replicas of the tier share; `None` if that is not supported.
     pub shared: Option<SharedTables>,

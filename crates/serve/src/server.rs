@@ -213,7 +213,7 @@ impl Bound {
         let handle = http.handle();
         crate::idle::enable();
         let upkeep = task::spawn(async {
-            tokio::join!(telemetry::upkeep(), memory::keep_returning());
+            tokio::join!(telemetry::upkeep(), memory::keep_releasing_free_memory());
         });
         tracing::info!(%address, "listening");
 

@@ -13,7 +13,7 @@ use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
 use journal::ActorId;
 use listing::Entries;
 use order_rules::listing::entry::Entry;
-use order_rules::{Batch, StoredOrder};
+use order_rules::{Ledger, StoredOrder};
 use replica::{Journalled, Kind, Pushes};
 use sql::{
     Data, Params, Row, SharedTables, Value, Valued as _, all, each, first, json, of_each, only, parsed, read_json,
@@ -163,14 +163,14 @@ struct Tables<'a> {
     before: RefCell<Before>,
 }
 
-/// What the tables had about the orders of a batch before it.
+/// The list entries and indexed columns that the orders of a batch had before it.
 #[derive(Default)]
 struct Before {
     entries: Entries,
     columns: BTreeMap<OrderId, IndexedColumns>,
 }
 
-/// The columns of an order that have an index, besides its id.
+/// The columns by which the orders of a buyer, a time or a state are found.
 #[derive(PartialEq, Eq)]
 struct IndexedColumns {
     buyer: Buyer,
@@ -231,13 +231,18 @@ impl Params for OrderRow<'_> {
 }
 
 /// Saves the changed orders of a batch. One without an entry is listed later.
-fn save(to: &dyn Data, batch: &Batch, before: &Before, entries: &Entries) -> sql::Result<()> {
-    let ledger = batch.ledger();
+fn save(
+    to: &dyn Data,
+    ledger: &Ledger,
+    compared: &BTreeMap<ActorId, u64>,
+    before: &Before,
+    entries: &Entries,
+) -> sql::Result<()> {
     let changed = || ledger.changed_orders();
     let has_same_columns = |order: &Order| before.columns.get(&order.id) == Some(&IndexedColumns::from_order(order));
-    let (in_place, moved): (Vec<_>, Vec<_>) = changed().partition(|stored| has_same_columns(&stored.order));
-    each(to, SET_ORDER, moved.into_iter().map(|stored| OrderRow(stored, entries.get(&stored.order.id))))?;
-    let bodies = in_place.into_iter().map(|StoredOrder { order, placed, sales }| {
+    let (same_columns, new_columns): (Vec<_>, Vec<_>) = changed().partition(|stored| has_same_columns(&stored.order));
+    each(to, SET_ORDER, new_columns.into_iter().map(|stored| OrderRow(stored, entries.get(&stored.order.id))))?;
+    let bodies = same_columns.into_iter().map(|StoredOrder { order, placed, sales }| {
         let listing = entries.get(&order.id).map(json);
         (order.id.to_string(), order.number.0, json(order), json(placed), json(&Vec::from_iter(sales)), listing)
     });
@@ -247,7 +252,7 @@ fn save(to: &dyn Data, batch: &Batch, before: &Before, entries: &Entries) -> sql
     });
     each(to, SET_NUMBER, numbers)?;
     each(to, ADD_SALE, ledger.heard.iter().map(|(at, order)| (at.actor.to_string(), at.seq, order.to_string())))?;
-    each(to, SET_COMPARED, batch.compared().iter().map(|(actor, seq)| (actor.to_string(), *seq)))
+    each(to, SET_COMPARED, compared.iter().map(|(actor, seq)| (actor.to_string(), *seq)))
 }
 
 /// These orders, by id. Unknown orders are omitted.

@@ -285,6 +285,9 @@ async fn terms_sorted_by_month_are_found_after_the_update() {
         directory.path(),
         "update customer_term set period = created_ms / 2592000000; pragma user_version = 16",
     );
+    let file = rusqlite::Connection::open(directory.path().join("data/orderA/order.db")).expect("opens");
+    assert_eq!(crate::store::tables::check::check(&file).expect("read").differences, [""; 0]);
+    drop(file);
 
     let tier = open(&engine, directory.path());
     assert_eq!(tier.found("ada").await, [20_000, 1]);

@@ -147,7 +147,7 @@ impl Fold {
 mod tests {
     use super::Fold;
     use crate::store::tables::listing::Entries;
-    use crate::store::tables::{KIND, save};
+    use crate::store::tables::{Before, KIND, save};
     use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
     use domain::{Buyer, ItemId, Money, OrderId, OrderNumber, Quantity};
     use journal::ActorId;
@@ -179,7 +179,8 @@ mod tests {
             let op = Op::Place { recorded: RecordedSale::new(sale, at), confirmed: true };
             fold.ledger.apply(ActorId::from_bits(9), u64::try_from(order).expect("small"), op);
         }
-        save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new(), &Entries::new()).expect("saves");
+        save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new(), &Before::default(), &Entries::new())
+            .expect("saves");
         fold.compare(&database.writer).expect("reads");
         let found = fold.differences.iter().any(|found| found.starts_with("number 26 belongs to 2 orders"));
         assert!(found, "{:?}", fold.differences);
@@ -215,7 +216,8 @@ mod tests {
                 Op::Place { recorded: RecordedSale::new(sale, at), confirmed: true },
             );
         }
-        save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new(), &Entries::new()).expect("saves");
+        save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new(), &Before::default(), &Entries::new())
+            .expect("saves");
         let listed = |found: &[String]| found.iter().filter(|found| found.contains("the wrong buyer")).count();
         fold.compare(&database.writer).expect("reads");
         assert_eq!(listed(&fold.differences), 0);

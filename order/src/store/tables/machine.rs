@@ -42,7 +42,7 @@ impl Stored for OrderTables {
     fn save(&self, database: &dyn Data, batch: &Batch) -> sql::Result<()> {
         let entries = listing::entries(batch.ledger());
         terms::remove_outdated(database, &self.before.entries, &entries)?;
-        save(database, batch, &self.before, &entries)?;
+        save(database, batch.ledger(), batch.compared(), &self.before, &entries)?;
         listing::save(database, batch.ledger(), &self.before.entries, &entries)?;
         events::save(database, batch.ledger())?;
         customers::save(database, batch, &entries, signed(clock::now_ms()))?;

@@ -2,8 +2,8 @@
 
 use super::listing::Entries;
 use super::{
-    KIND, LATEST, LATEST_THAT_CAME, OF_BUYER, STATEMENTS, by_number, compared, customers, every_order, every_sale,
-    latest, of_buyer, page, save, sold_by,
+    Before, KIND, LATEST, LATEST_THAT_CAME, OF_BUYER, STATEMENTS, by_number, compared, customers, every_order,
+    every_sale, latest, of_buyer, page, save, sold_by,
 };
 use domain::order::{ListPosition, Order};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
@@ -36,7 +36,7 @@ fn orders_with_one_forged_number_are_all_listed_whichever_was_heard_of_first() {
             let mut ledger = Ledger::default();
             let (actor, seq, op) = forged(order);
             ledger.apply(actor, seq, op);
-            save(&database.writer, &ledger, &BTreeMap::new(), &Entries::new()).expect("stored");
+            save(&database.writer, &ledger, &BTreeMap::new(), &Before::default(), &Entries::new()).expect("stored");
         }
         let listed = page(&database.writer, 0, 10).expect("read");
         let ids: Vec<u128> = listed.iter().map(|stored| stored.order.id.0.as_u128()).collect();
@@ -79,7 +79,7 @@ fn a_buyers_orders_come_latest_first_a_page_at_a_time_without_those_of_others() 
     for (seq, (order, buyer, at_ms)) in (1..).zip(made) {
         ledger.apply(ActorId::from_bits(9), seq, placed(order, buyer, at_ms));
     }
-    save(&database.writer, &ledger, &BTreeMap::new(), &Entries::new()).expect("stored");
+    save(&database.writer, &ledger, &BTreeMap::new(), &Before::default(), &Entries::new()).expect("stored");
     let of = |buyer: &Buyer, before, limit| {
         let listed = of_buyer(&database.writer, buyer, before, limit).expect("read");
         listed.into_iter().map(|stored| (stored.order.id.0.as_u128(), stored.order)).collect::<Vec<_>>()
@@ -141,7 +141,7 @@ fn an_order_is_listed_by_how_far_it_has_come_and_check_notices_where_it_is_not()
         recorded.advances.push(FulfilmentStep { at, to, at_ms: 50, cancelled_line: None, remaining: 0, waiting: None });
         ledger.apply(actor, 10 + nth + to as u64, Op::Place { recorded, confirmed });
     }
-    save(&database.writer, &ledger, &BTreeMap::new(), &Entries::new()).expect("saved");
+    save(&database.writer, &ledger, &BTreeMap::new(), &Before::default(), &Entries::new()).expect("saved");
     let listed = |fulfilment, before, limit| -> Vec<u64> {
         let listed = latest(&database.writer, fulfilment, before, limit).expect("read");
         listed.iter().map(|stored| stored.order.created_ms / 10).collect()
@@ -171,7 +171,7 @@ fn orders_on_the_same_entry_of_two_copies_of_a_catalog_are_both_found() {
         recorded.at.seq = if order == 3 { 6 } else { 5 };
         ledger.apply(ActorId::from_bits(9), recorded.at.seq, Op::Place { recorded, confirmed });
     }
-    save(&database.writer, &ledger, &BTreeMap::new(), &Entries::new()).expect("stored");
+    save(&database.writer, &ledger, &BTreeMap::new(), &Before::default(), &Entries::new()).expect("stored");
     let found = |after| {
         let (orders, next) = sold_by(&database.writer, ActorId::from_bits(7), after, 1).expect("read");
         (orders.iter().map(|stored| stored.order.id.0.as_u128()).collect::<Vec<_>>(), next)

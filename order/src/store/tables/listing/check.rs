@@ -1,7 +1,7 @@
 //! Compares the lists, counts, sums and search terms with the orders. Orders that are not listed yet are left out.
 
 use super::super::read_order;
-use super::terms::{TermRow, read_terms, term_row};
+use super::terms::{Periods, TermRow, read_terms};
 use super::{Entries, read_entry, title_words};
 use domain::customer::CustomerId;
 use domain::{OrderId, OrderNumber};
@@ -11,6 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Rows per query.
 const PAGE: u32 = 500;
+/// The version of a file after `12_number_periods.sql`.
+const NUMBER_PERIODS_SINCE: u32 = 17;
 
 const ORDERS: &str = "select body, placed, sales, listing from orders where id > ?1 order by id limit ?2";
 const ROWS: &str = "select list, since_ms, number, order_id, created_ms, kind from list_row
@@ -22,6 +24,7 @@ const CUSTOMERS: &str = "select id, is_searched, terms from customer
 const TERMS: &str = "select period, term, created_ms, number from customer_term
     where (period, term, created_ms, number) > (?1, ?2, ?3, ?4) order by period, term, created_ms, number limit ?5";
 const COUNT_ROWS: &str = "select count(*) as total from list_row";
+const VERSION: &str = "pragma user_version";
 
 #[cfg(test)]
 pub(super) const STATEMENTS: &[&str] = &[ORDERS, ROWS, TALLIES, TITLE_WORDS, CUSTOMERS, TERMS, COUNT_ROWS];
@@ -101,12 +104,20 @@ fn compare_tallies(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) 
     Ok(())
 }
 
+/// A check doesn't migrate the file of an earlier version, whose periods go by time.
+fn stored_periods(data: &dyn Data) -> sql::Result<Periods> {
+    let is_earlier =
+        !data.is_shared() && only(data, VERSION, (), |row| row.get::<u32>("user_version"))? < NUMBER_PERIODS_SINCE;
+    Ok(if is_earlier { Periods::ByTime } else { Periods::from_engine(data) })
+}
+
 /// The terms themselves can't be checked: frontends compute them.
 fn compare_terms(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) -> sql::Result<()> {
     let mut searched: BTreeMap<CustomerId, &Entry> =
         entries.values().filter_map(|entry| Some((entry.customer?, entry))).collect();
     let read =
         |row: &Row<'_>| Ok((parsed::<CustomerId>(row, "id")?, row.get::<bool>("is_searched")?, read_terms(row)?));
+    let periods = stored_periods(data)?;
     let mut expected: BTreeSet<TermRow> = BTreeSet::new();
     let mut after = String::new();
     loop {
@@ -115,7 +126,7 @@ fn compare_terms(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) ->
         after = last.to_string();
         for (id, is_searched, terms) in page {
             match searched.remove(&id).filter(|_| is_searched) {
-                Some(entry) => expected.extend(terms.into_iter().map(|term| term_row(data, term, entry))),
+                Some(entry) => expected.extend(terms.into_iter().map(|term| periods.row(term, entry))),
                 None => found.push(format!("customer data {id} is still searchable, but has been erased or replaced")),
             }
         }

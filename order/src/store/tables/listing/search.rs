@@ -47,21 +47,23 @@ fn read_match(row: &Row<'_>) -> sql::Result<Match> {
     Ok((row.get("created_ms")?, row.get("number")?))
 }
 
-/// A page of results: the order with the number first, then those of customers, then those of books, each the latest first.
+/// A page of results: the order with the number first, then those of a reference, of customers and of books, each the latest first.
 pub(crate) fn search(from: &dyn Data, SearchQuery { search, page }: &SearchQuery) -> sql::Result<LoadedPage> {
     let cap = page.offset() + page.limit() + COUNTED;
     // One more shows whether the count is complete, and another one may be left out.
     let limit = cap + 2;
-    let mut of_customers = of_customers(from, &search.customers, limit)?;
-    if let Some(list) = search.document.as_deref().and_then(reference_list) {
-        of_customers.extend(all(from, OF_LIST, (list, limit), read_match)?);
-    }
+    let of_reference = match search.document.as_deref().and_then(reference_list) {
+        Some(list) => all(from, OF_LIST, (list, limit), read_match)?,
+        None => Vec::new(),
+    };
+    let of_customers = of_customers(from, &search.customers, limit)?;
     let books = books(from, search)?;
     let mut of_books = BTreeSet::new();
     for item in books.iter().take(MAX_BOOKS) {
         of_books.extend(all(from, OF_LIST, (book_list(*item), limit), read_match)?);
     }
-    let matches = of_customers.into_iter().rev().chain(of_books.into_iter().rev()).map(|(_, number)| number);
+    let matches =
+        of_reference.into_iter().chain(of_customers).chain(of_books.into_iter().rev()).map(|(_, number)| number);
     let mut seen: BTreeSet<u64> = search.except.iter().map(|number| number.0).collect();
     let numbers: Vec<u64> =
         exact(from, search)?.into_iter().chain(matches).filter(|number| seen.insert(*number)).collect();
@@ -92,15 +94,20 @@ fn exact(from: &dyn Data, search: &Search) -> sql::Result<Option<u64>> {
 }
 
 /// The latest orders whose customers have all terms of one of these sets: at least `limit`, if there are so many.
-fn of_customers(from: &dyn Data, term_sets: &[BTreeSet<Term>], limit: u64) -> sql::Result<BTreeSet<Match>> {
-    let (mut matches, mut later) = (BTreeSet::new(), i64::MAX);
+///
+/// They are sorted by period first. Catalogs that are cut off can give a later order a lower number, and a higher `limit` must not
+/// move it in front of the orders of earlier pages.
+fn of_customers(from: &dyn Data, term_sets: &[BTreeSet<Term>], limit: u64) -> sql::Result<Vec<Match>> {
+    let (mut matches, mut later) = (Vec::new(), i64::MAX);
     while !term_sets.is_empty()
         && (matches.len() as u64) < limit
         && let Some(period) = first(from, PERIOD_BEFORE, [later], |row| row.get("period"))?
     {
+        let mut of_period = BTreeSet::new();
         for terms in term_sets {
-            matches.extend(with_terms(from, period, terms, limit)?);
+            of_period.extend(with_terms(from, period, terms, limit)?);
         }
+        matches.extend(of_period.into_iter().rev());
         later = period;
     }
     Ok(matches)

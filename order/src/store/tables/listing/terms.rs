@@ -8,12 +8,8 @@ use order_rules::search::CustomerTerms;
 use sql::{Data, Row, all, each, of_each, parsed};
 use std::collections::BTreeMap;
 
-/// The order numbers of a period in SQLite: those of 600 to 1,300 orders. It is stored, so it can't change.
-///
-/// Terms are random, so each new one would change another page of the table. They are therefore sorted by period first, and the new
-/// terms of a batch share the few pages of the current period. In return, a search asks each period.
+/// The lengths of the two kinds of [`Periods`]. Periods are stored, so these can't change.
 const PERIOD_NUMBERS: u64 = 16_384;
-/// The length of a period in PostgreSQL, where each period costs a search round trips, and a commit writes no whole pages.
 const PERIOD_MS: u64 = 30 * DAY_MS;
 
 const UNINDEXED: &str = "select id, sealed from customer
@@ -34,10 +30,32 @@ pub(super) const STATEMENTS: &[&str] = &[UNINDEXED, AWAITS_TERMS, TERMS, SET_TER
 /// The period, term, time and number of a row of `customer_term`.
 pub(super) type TermRow = (u64, i64, u64, u64);
 
-/// The row by which this term finds the order of an entry.
-pub(super) fn term_row(data: &dyn Data, term: i64, entry: &Entry) -> TermRow {
-    let period = if data.is_shared() { entry.created_ms / PERIOD_MS } else { entry.number.0 / PERIOD_NUMBERS };
-    (period, term, entry.created_ms, entry.number.0)
+/// The rule that gives an order its period.
+///
+/// Terms are random, so each new one would change another page of the table. They are therefore sorted by period first, and the new
+/// terms of a batch share the pages of the current period. In return, a search may have to ask each period.
+#[derive(Clone, Copy)]
+pub(super) enum Periods {
+    /// About a thousand orders, however busy the shop is.
+    ByNumber,
+    /// For PostgreSQL, where each period costs a search round trips, and a commit writes no whole pages.
+    ByTime,
+}
+
+impl Periods {
+    /// The rule of tables that have all migrations.
+    pub(super) fn from_engine(data: &dyn Data) -> Self {
+        if data.is_shared() { Self::ByTime } else { Self::ByNumber }
+    }
+
+    /// The row by which this term finds the order of an entry.
+    pub(super) const fn row(self, term: i64, entry: &Entry) -> TermRow {
+        let period = match self {
+            Self::ByNumber => entry.number.0 / PERIOD_NUMBERS,
+            Self::ByTime => entry.created_ms / PERIOD_MS,
+        };
+        (period, term, entry.created_ms, entry.number.0)
+    }
 }
 
 /// Reads the column `terms`.
@@ -55,7 +73,7 @@ pub(crate) fn remove_outdated(to: &dyn Data, old: &Entries, new: &Entries) -> sq
     let mut rows = Vec::new();
     for (id, terms) in of_each(to, TERMS, &ids, |row| Ok((parsed::<CustomerId>(row, "id")?, read_terms(row)?)))? {
         if let Some(entry) = outdated.get(&id) {
-            rows.extend(terms.into_iter().map(|term| term_row(to, term, entry)));
+            rows.extend(terms.into_iter().map(|term| Periods::from_engine(to).row(term, entry)));
         }
     }
     each(to, REMOVE_TERM, rows)?;
@@ -71,7 +89,7 @@ pub(crate) fn add(to: &dyn Data, customers: &[CustomerTerms]) -> sql::Result<()>
     let mut columns: Vec<(String, Vec<u8>)> = Vec::new();
     for (id, entry) in waiting {
         let (Some(customer), Some(entry)) = (by_id.get(&id), entry) else { continue };
-        rows.extend(customer.terms.iter().map(|term| term_row(to, term.0, &entry)));
+        rows.extend(customer.terms.iter().map(|term| Periods::from_engine(to).row(term.0, &entry)));
         columns.push((id.to_string(), customer.terms.iter().flat_map(|term| term.0.to_be_bytes()).collect()));
     }
     rows.sort_unstable();
