@@ -23,7 +23,7 @@ use tokio::time::{Instant, timeout_at};
 /// A batch of this size shows that many callers are at work.
 const BUSY_BATCH: usize = 4;
 /// Time for which the next batch then waits. Those callers return together, and the first would otherwise get a call of its own.
-const GATHER_TIME: Duration = Duration::from_millis(1);
+const GATHER_TIME: Duration = Duration::from_millis(2);
 /// A call has the earliest deadline of its requests. So those with less time than this get a call of their own.
 const SHORT_OF_TIME: Duration = Duration::from_secs(timeouts::PURCHASE.as_secs() / 2);
 /// A request with less time than this is not sent at all.
