@@ -1,0 +1,34 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  checks:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      # As root on Debian, `.ci/run` installs the programs that the slow tests need.
+      image: rust:1.95.0-bookworm
+      # The fault tests make network namespaces and mount small disks. `--init` reaps the processes of the shops that they kill.
+      options: --privileged --init --shm-size 8g
+    steps:
+      - uses: actions/checkout@v5
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # For cargo-deny and MinIO, which Debian lacks.
+      - uses: mamba-org/setup-micromamba@v2
+      - run: cargo install --locked cargo-nextest
+      - run: .ci/run
+
+  # Apart from `.ci/run`, because a new advisory can fail a commit that has passed before.
+  advisories:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+      - run: cargo install --locked cargo-deny
+      - run: cargo deny --locked check advisories
