@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -16,11 +17,13 @@ jobs:
       # As root on Debian, `.ci/run` installs the programs that the slow tests need.
       image: rust:1.95.0-bookworm
       # The fault tests make network namespaces and mount small disks. `--init` reaps the processes of the shops that they kill.
-      options: --privileged --init --shm-size 8g
+      # Docker's own /dev/shm is too small for the tests' files, and forbids running programs.
+      options: --privileged --init --tmpfs /dev/shm:rw,exec,size=9g
     steps:
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # For cargo-deny and MinIO, which Debian lacks.
+      - run: apt-get update && apt-get install -y iproute2 python3-venv
+      # For actionlint, cargo-deny and MinIO, which Debian lacks.
       - uses: mamba-org/setup-micromamba@v2
       - run: cargo install --locked cargo-nextest
       - run: .ci/run

@@ -8,6 +8,9 @@ permissions:
   contents: read
 
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
   package:
     runs-on: ubuntu-24.04
     container:
@@ -27,7 +30,7 @@ jobs:
           path: target/dist
 
   publish:
-    needs: package
+    needs: [ci, package]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -39,7 +42,6 @@ jobs:
           name: dist
           path: target/dist
       - run: sudo apt-get update && sudo apt-get install -y fonts-noto-core fonts-noto-cjk
-      - run: packaging/container/build
       - run: packaging/publish "$GITHUB_REPOSITORY"
         env:
           GH_TOKEN: ${{ github.token }}
