@@ -27,6 +27,8 @@ pub(super) struct Loss {
     changed_orders: BTreeSet<OrderId>,
     /// The numbers of the changed orders that the backup has.
     earlier_orders: BTreeMap<OrderId, OrderNumber>,
+    /// The orders whose customer was erased after the backup.
+    erased_orders: BTreeSet<OrderId>,
     documents: BTreeSet<(String, u64, String)>,
     cards: CardLoss,
 }
@@ -58,6 +60,11 @@ impl Loss {
                 && let EventKind::Issued(document) = &event.kind
             {
                 self.documents.insert((document.series.clone(), document.serial, document.number()));
+            }
+            if let Op::Event { event, .. } | Op::Note { event, .. } = &op
+                && matches!(event.kind, EventKind::Erased)
+            {
+                self.erased_orders.extend(op.order());
             }
             self.changed_orders.extend(op.order().filter(|_| !is_routine(&op)));
             self.ledger.apply(run.actor, seq, op);
@@ -146,8 +153,13 @@ impl fmt::Display for Loss {
             "- Earlier orders that will lose an update, such as a payment or handover: {}",
             list(self.earlier_orders.values().collect::<BTreeSet<_>>().into_iter().map(|number| number.short()))
         )?;
+        let erased: BTreeSet<_> = self.erased_orders.iter().filter_map(|id| self.earlier_orders.get(id)).collect();
+        if !erased.is_empty() {
+            let numbers = list(erased.into_iter().map(|number| number.short()));
+            writeln!(f, "  Erase the customer's data again, because it will be back: {numbers}")?;
+        }
         write!(f, "{}", self.cards)?;
-        write!(f, "- Any deliveries, erasures, and changes to books, settings, accounts and staff.")
+        write!(f, "- Any deliveries, returns, erasures, and changes to books, settings, accounts and staff.")
     }
 }
 

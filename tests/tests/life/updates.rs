@@ -50,6 +50,7 @@ async fn update_sell_and_roll_back(builder: Builder) {
     shop.customer().wait_for_text("/find?q=renamed", &["€24.00"]).await;
     let cents = read_order(&service, &before.0.to_string()).await.payable_amounts().total_cents().to_string();
     service.submits(&format!("/desk/orders/{}/record", before.0), &[("what", "paid"), ("cents", &cents)]).await;
+    service.submits(&format!("/desk/orders/{}/erase", before.0), &[]).await;
     // An order that has only sent a mail loses no step.
     let sent_ms = tests::hidden(&service.shows(&mailed, "Send again").await.text, "mail").expect("a mail");
     service.submits(&format!("{mailed}/record"), &[("what", "repeat"), ("mail", &sent_ms), ("before", "0")]).await;
@@ -61,6 +62,7 @@ async fn update_sell_and_roll_back(builder: Builder) {
     assert_has(&refusal, &[&format!("money on them: 1 (…{} with 20.50)", lost_card.ending())]);
     assert_has(&refusal, &[&format!("or a block: 1 (…{})", earlier_card.ending())]);
     assert_has(&refusal, &[&format!("or handover: 1 ({})", domain::OrderNumber(before.0).short())]);
+    assert_has(&refusal, &[&format!("because it will be back: 1 ({})", domain::OrderNumber(before.0).short())]);
     let order = format!("New orders and counter sales: 1 ({})", domain::OrderNumber(lost.0).short());
     assert_has(&refusal, &[&order, &format!("Invoices and credit notes: 1 ({})", lost.1), "nothing was changed"]);
 
