@@ -16,7 +16,9 @@ texts! {
         tick:
             en "Tick this person’s orders. An order with a different email address may belong to someone else with the same name.",
             de "Wählen Sie die Bestellungen dieser Person aus. Eine Bestellung mit anderer E-Mail-Adresse kann zu einer anderen Person gleichen Namens gehören.";
-        none_ticked: en "Tick between 1 and 1,000 orders.", de "Wählen Sie 1 bis 1.000 Bestellungen aus.";
+        none_ticked:
+            en "Nothing was downloaded or erased. Tick between 1 and 1,000 orders, and try again.",
+            de "Es wurde nichts heruntergeladen oder gelöscht. Wählen Sie 1 bis 1.000 Bestellungen aus, und versuchen Sie es noch einmal.";
         too_many:
             en "Too many orders match, so some may be missing here. Search for the full name or the email address.",
             de "Es gibt zu viele Treffer, daher fehlen hier vielleicht Bestellungen. Suchen Sie nach dem vollständigen Namen oder der E-Mail-Adresse.";
