@@ -162,6 +162,26 @@ async fn putting_all_returns_back_needs_a_confirmation() {
 
 #[tokio::test]
 #[ignore = "slow"]
+async fn undoing_an_import_includes_lines_whose_answer_was_undone() {
+    let service = open(small_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    let scanned = api.post_with_key("/counter-sales", "1", &json!([{"item": 1}])).await.string("/short_number");
+    let rows = row("R1", EMMA, 1) + &row("R2", UNKNOWN, 1);
+    let imported = import(desk, &rows).await;
+    let matched = Question::about(&imported, "R1").answer(desk, &format!("Yes, it was {scanned}")).await;
+    let reopened = submit(desk, &matched, PAGE, &[]).await;
+    Question::about(&reopened, "R1").answer(desk, "No, it’s another sale").await;
+    let dismissed = Question::about(&imported, "R2").answer(desk, "Leave the stock alone").await;
+    submit(desk, &dismissed, PAGE, &[]).await.has_text(&["Your answer is undone."]);
+    assert_stock(&api, [(3, 0), (1, 0), (1, 0)]).await;
+
+    go_on(desk, &imported, &[]).await.has_text(&["The import is undone"]);
+    assert_stock(&api, [(4, 0), (1, 0), (1, 0)]).await;
+    assert_eq!(figures(&import(desk, &rows).await), "New sales 0 Questions 2");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
 async fn a_long_file_fills_the_questions_and_can_be_undone() {
     let service = open(small_shop()).await;
     let desk = &service.desk;

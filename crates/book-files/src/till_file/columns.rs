@@ -50,6 +50,7 @@ const NAME: &[&str] = &[
     "titel",
     "artikel",
     "bezeichnung",
+    "name",
 ];
 const QUANTITY: &[&str] =
     &["qty", "quantity", "qtysold", "quantitysold", "unitssold", "itemssold", "units", "menge", "anzahl"];

@@ -129,6 +129,10 @@ impl Marks {
         self.0.get(ticket).is_some_and(|marks| marks.contains(&mark))
     }
 
+    pub(super) fn has_any(&self, ticket: &Ticket) -> bool {
+        self.0.contains_key(ticket)
+    }
+
     /// The attempt that counts for a line.
     pub(super) fn ticket(&self, key: &str) -> Ticket {
         let mut ticket = Ticket { key: key.into(), attempt: 0 };

@@ -4,10 +4,12 @@
 
 use super::records::{Batch, LastImport, Mark, Marks, Ticket, TillState, day_of};
 use super::{CONCURRENT_SALES, PART_LINES, TIME_LIMIT, Till};
+use domain::calendar::Date;
 use domain::order::Order;
 use domain::till::TillLine;
 use domain::{ItemId, OperatorName, Problem};
 use futures::{StreamExt as _, TryStreamExt as _, future, stream};
+use std::collections::BTreeSet;
 use std::time::Instant;
 
 /// What one request has undone.
@@ -54,7 +56,7 @@ impl Till {
     }
 
     async fn undoings(&self, tickets: &[Ticket]) -> Result<Vec<Undoing>, Problem> {
-        let marks = self.records.marks(tickets.iter().filter_map(|ticket| day_of(&ticket.key)).collect()).await?;
+        let marks = self.records.marks(days_of(tickets)).await?;
         let ids: Vec<_> = tickets.iter().map(|ticket| [self.order_id(ticket), self.rest_id(ticket)]).collect();
         let mut orders = self.counter.orders.orders.by_ids(ids.as_flattened()).await?;
         let sales: Vec<Vec<Order>> =
@@ -80,10 +82,11 @@ impl Till {
         by: &OperatorName,
     ) -> Result<Option<(UndoPart, usize)>, Problem> {
         let own = |state: &TillState| state.last_import?.batch.filter(|batch| batch.at_ms == batch_ms);
-        if own(&self.records.certain_state().await?).is_none() {
+        let state = self.records.certain_state().await?;
+        if own(&state).is_none() {
             return Ok(None);
         }
-        let tickets = self.records.batch(batch_ms).await?;
+        let tickets = self.follow_reopened_lines(&self.records.batch(batch_ms).await?, &state).await?;
         let part = self.undo(tickets.get(start..).unwrap_or_default(), by).await?;
         if start.saturating_add(part.done) >= tickets.len() {
             let forget = |state: &mut TillState| {
@@ -96,6 +99,19 @@ impl Till {
         Ok(Some((part, tickets.len())))
     }
 
+    /// Replaces a batch's tickets with later ones where an answer was undone. The line is then open or answered again under a new
+    /// ticket, but still belongs to its import.
+    async fn follow_reopened_lines(&self, batch: &[Ticket], state: &TillState) -> Result<Vec<Ticket>, Problem> {
+        let marks = self.records.marks(days_of(batch)).await?;
+        let follow = |ticket: &Ticket| {
+            let latest = marks.ticket(&ticket.key);
+            // Any other new ticket is that of the next import, so a repeated undo must leave it alone.
+            let is_reopened = state.questions.contains_key(&ticket.key) || marks.has_any(&latest);
+            if latest != *ticket && is_reopened && !batch.contains(&latest) { latest } else { ticket.clone() }
+        };
+        Ok(batch.iter().map(follow).collect())
+    }
+
     /// Undoes the answers that have settled these lines, and asks about them again. A line that stays sold closes its question anew.
     pub async fn reopen(&self, lines: Vec<(Ticket, TillLine)>, by: &OperatorName) -> Result<UndoPart, Problem> {
         let (tickets, lines): (Vec<Ticket>, Vec<TillLine>) = lines.into_iter().unzip();
@@ -103,6 +119,10 @@ impl Till {
         self.records.ask(lines.into_iter().take(part.done)).await?;
         Ok(part)
     }
+}
+
+fn days_of(tickets: &[Ticket]) -> BTreeSet<Date> {
+    tickets.iter().filter_map(|ticket| day_of(&ticket.key)).collect()
 }
 
 fn undoing(marks: &Marks, ticket: &Ticket, sales: Vec<Order>, is_corrected: impl Fn(&Order) -> bool) -> Undoing {

@@ -162,8 +162,8 @@ texts! {
         imported: en "The file is imported.", de "Die Datei ist importiert.";
         wrong_file: en "Did you import the wrong file?", de "Falsche Datei importiert?";
         undo_hint(moment):
-            en "You can undo the import of {moment}. Its copies go back into stock, its sales are marked as returned, and your answers to its questions are forgotten.",
-            de "Sie können den Import vom {moment} rückgängig machen. Seine Exemplare kommen zurück in den Bestand, seine Verkäufe gelten als zurückgegeben, und Ihre Antworten auf seine Rückfragen entfallen.";
+            en "You can undo the import of {moment}. Its copies go back into stock, its sales are marked as returned, and your answers to its questions are forgotten. If you have put a return back on sale or removed a copy from stock, that stays, so count those titles.",
+            de "Sie können den Import vom {moment} rückgängig machen. Seine Exemplare kommen zurück in den Bestand, seine Verkäufe gelten als zurückgegeben, und Ihre Antworten auf seine Rückfragen entfallen. Haben Sie eine Rückgabe wieder in den Verkauf genommen oder ein Exemplar ausgebucht, bleibt es dabei. Zählen Sie dann diese Titel.";
         not_the_last:
             en "That import is already undone, or another one has come after it. Nothing was changed.",
             de "Dieser Import ist bereits rückgängig gemacht, oder danach kam ein weiterer. Es wurde nichts geändert.";
