@@ -179,6 +179,12 @@ impl Replicas {
         fleet.is_absent(name) || fleet.is_down(name) && is_spare
     }
 
+    /// Whether this replica has been silent for so long that a request should make do with the answers that it has.
+    pub(super) fn is_overdue(&self, name: &ReplicaName) -> bool {
+        let fleet = self.fleet();
+        fleet.is_down(name) && fleet.downtime(name) > timeouts::Patience::Request.with_round_trip(fleet.round_trip())
+    }
+
     pub(super) fn is_starting(&self) -> bool {
         self.connected().fleet.is_starting()
     }

@@ -48,7 +48,8 @@ impl<'a> Patience<'a> {
             let mut checks = 0;
             while checks < 2 {
                 tokio::time::sleep(CHECK_INTERVAL).await;
-                let is_dispensable = self.has_answer.load(Ordering::Relaxed) && self.replicas.can_do_without(replica);
+                let is_dispensable = self.has_answer.load(Ordering::Relaxed)
+                    && (self.replicas.can_do_without(replica) || self.replicas.is_overdue(replica));
                 checks = if is_dispensable { checks + 1 } else { 0 };
             }
         };
