@@ -34,6 +34,8 @@ pub struct CardView {
     /// What the till was told that each card has paid there, less refunds.
     pub till_cents: BTreeMap<BalanceId, u64>,
     pub orders: Vec<Order>,
+    /// The numbers of the orders in which staff have asked for the return of one copy, and when.
+    pub return_requests: Vec<(u64, u64)>,
     /// The amounts of each card in `gift-cards.csv`, from `opening` to `outstanding`.
     pub report: BTreeMap<BalanceId, [i64; 7]>,
 }
@@ -54,6 +56,7 @@ enum TillRequest {
 struct State {
     cards: Vec<Card>,
     numbers: Vec<u64>,
+    return_requests: Vec<(u64, u64)>,
     unanswered: Vec<TillRequest>,
     till_cents: BTreeMap<BalanceId, u64>,
 }
@@ -146,7 +149,8 @@ impl CardHolders {
     /// The desk refuses many of these steps, as it has to.
     async fn handle_order(&self, url: &str, random: &mut StdRng) {
         let number = self.state.lock().await.numbers.iter().rev().take(4).choose(random).copied();
-        let Some(order) = number.map(|number| format!("{url}/desk/orders/{number}")) else { return };
+        let Some(number) = number else { return };
+        let order = format!("{url}/desk/orders/{number}");
         if random.random_bool(0.4) {
             self.service.submit(order, &[("to", "cancelled"), ("sure", "yes")]).await;
             return;
@@ -154,6 +158,7 @@ impl CardHolders {
         for to in ["packed", "shipped"] {
             self.service.submit(order.clone(), &[("to", to), ("sure", "yes")]).await;
         }
+        self.state.lock().await.return_requests.push((number, self.run_context.now_ms()));
         let item = WITH_CARDS.to_string();
         let copy = [("item", &*item), ("before", "0"), ("quantity", "1"), ("disposal", "kept"), ("credit", "true")];
         self.service.submit(format!("{order}/record"), &[&[("what", "returned")], &copy[..]].concat()).await;
@@ -201,6 +206,7 @@ impl CardHolders {
             view.orders = orders;
             if is_at_rest || Instant::now() > deadline {
                 view.till_cents = self.state.lock().await.till_cents.clone();
+                view.return_requests = self.state.lock().await.return_requests.clone();
                 return Ok(CardView { report: self.report(&url).await?, ..view });
             }
             tokio::time::sleep(PAUSE).await;
