@@ -223,7 +223,13 @@ impl Week<'_> {
         wait_until(TASK_TIMEOUT, "the import has begun", has_begun).await;
         shop.kill("frontend").await;
         assert!(left().await > 10, "the import had ended");
-        let Some(request) = request else { return shop.restart("frontend").await };
+        let Some(request) = request else {
+            shop.restart("frontend").await;
+            // The link resumes by itself. On a busy machine, the rest takes longer than one request of the desk may.
+            self.set_clock(self.now_ms + 5 * MINUTE_MS);
+            let has_ended = async || (left().await == self.shelves[&BOOKS]).then_some(()).ok_or_else(String::new);
+            return wait_until(TASK_TIMEOUT, "the link has fetched the rest", has_ended).await;
+        };
         request.await.expect("no panic").expect_err("the import was killed");
         shop.restart("frontend").await;
         assert!(self.stock(BOOKS).await > 10, "the import had ended");
