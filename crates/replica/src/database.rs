@@ -49,6 +49,11 @@ impl Pages {
     pub const FOR_PURCHASES: Self = Self { bytes: 1024, cache_kib: 2048 };
     /// With pages of 4 KiB, imports are a tenth faster, but purchases a seventh slower.
     pub const FOR_IMPORTS: Self = Self { bytes: 2048, cache_kib: 16_384 };
+
+    /// A restore or a move has large transactions, which would overflow a small cache.
+    pub(crate) const fn with_cache_for_loading(self) -> Self {
+        Self { cache_kib: Self::FOR_IMPORTS.cache_kib, ..self }
+    }
 }
 
 /// Why a replica's data can't be opened.

@@ -55,7 +55,8 @@ impl<S: Stored> Copied<S> {
     ///
     /// # Errors
     /// If its data can't be opened.
-    pub fn start(config: &ReplicaConfig, data: Journalled, tables: S) -> Result<Self, Fatal> {
+    pub fn start(config: &ReplicaConfig, mut data: Journalled, tables: S) -> Result<Self, Fatal> {
+        data.kind.pages = data.kind.pages.with_cache_for_loading();
         let (runtime, name) = (Handle::current(), &config.member.name);
         let setup = Setup::new(config, data, None).for_loading();
         let (replica, writer) =
