@@ -80,6 +80,7 @@ pub fn endpoints<M: Stored>(push_paths: &[&'static str]) -> Vec<Endpoint> {
 const PUSH: &str = r#"{"runs":[{"actor":"00000000000000000000000000000001","after":{"seq":0,"hash":"0000000000000000000000000000000000000000000000000000000000000000"},"bodies":[{"op":"mint","item":4294967000,"n":1,"ref":"x"}],"head":{"seq":1,"hash":"0000000000000000000000000000000000000000000000000000000000000000"}}]}"#;
 
 async fn heads<M: Stored>(_: Insider, replica: Data<Replica<M>>) -> Json<HeadsReport> {
+    replica.heads_requests.notify_one();
     let published = replica.published();
     Json(HeadsReport { me: published.me, held: published.held.clone() })
 }

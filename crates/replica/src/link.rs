@@ -107,6 +107,7 @@ impl<M: Stored> Links<M> {
             task::spawn(links.clone().push(peer.clone()));
             task::spawn(links.clone().keep_catching_up(peer.clone()));
         }
+        task::spawn(links.clone().notice_returning_peers());
         links
     }
 
@@ -260,6 +261,17 @@ impl<M: Stored> Links<M> {
                 Err(_) => PAUSE,
             };
             serve::idle::pause(pause).await;
+        }
+    }
+
+    /// A peer that returns asks for our heads before it reports ready. Changes must wait for its copy from then on, because frontends
+    /// may read from it at once. The next regular probe could be too late.
+    async fn notice_returning_peers(self) {
+        loop {
+            tokio::select! {
+                () = self.replica.heads_requests.notified() => self.fleet.probe_down_members(),
+                () = self.replica.queue.closed() => return,
+            }
         }
     }
 

@@ -13,7 +13,7 @@ use serve::{ClassicRefusal, Refusal};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
-use tokio::sync::{mpsc, oneshot, watch};
+use tokio::sync::{Notify, mpsc, oneshot, watch};
 
 /// Maximum time that a read waits for the synchronous standbys.
 const STANDBY_WAIT: Duration = Duration::from_secs(3);
@@ -133,6 +133,8 @@ pub struct Replica<M: Stored> {
     pub(crate) reached: watch::Sender<()>,
     /// The pushes that it has received.
     pub(crate) pushes: Arc<serve::recent::PerSecond>,
+    /// Notified when another replica asks for the heads.
+    pub(crate) heads_requests: Arc<Notify>,
 }
 
 /// The last reports of the peers.
@@ -152,6 +154,7 @@ impl<M: Stored> Clone for Replica<M> {
             peers: self.peers.clone(),
             reached: self.reached.clone(),
             pushes: self.pushes.clone(),
+            heads_requests: self.heads_requests.clone(),
         }
     }
 }

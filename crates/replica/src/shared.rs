@@ -52,6 +52,7 @@ pub(crate) fn start<M: Stored>(
         peers: Arc::new(Mutex::new(Peers::default())),
         reached: watch::channel(()).0,
         pushes: Arc::default(),
+        heads_requests: Arc::default(),
     };
     let writer = Writer { tables: machine, database: Engine::Shared(shared, watch), tail, me, published, is_loading };
     let thread = task::spawn_thread("writer", move || {

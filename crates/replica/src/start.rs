@@ -144,6 +144,7 @@ impl<M: Stored> Replica<M> {
             peers: Arc::new(Mutex::new(Peers::default())),
             reached: watch::channel(()).0,
             pushes: Arc::default(),
+            heads_requests: Arc::default(),
         };
         task::spawn(hold_readiness_when_actor_ends(replica.follow(), readiness.clone()));
         let files = Files { database: database.writer, witness, tail, actor, rejoin };

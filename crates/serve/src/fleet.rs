@@ -178,6 +178,13 @@ impl Fleet {
         self.0.table.heard_from(name);
     }
 
+    /// Probes the members that are down at once, after a sign that one of them may be back.
+    pub fn probe_down_members(&self) {
+        for member in self.members().iter().filter(|member| self.is_down(&member.name)) {
+            self.0.table.heard_from(&member.name);
+        }
+    }
+
     /// Waits for this member to become ready, at most `patience`. Returns whether it did. Does not poll.
     pub async fn until_ready(&self, name: &ReplicaName, patience: Duration) -> bool {
         let ready = self.0.table.until(|seen| seen.member.name == *name && seen.state == State::Ready);
