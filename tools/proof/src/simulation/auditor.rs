@@ -12,6 +12,8 @@ use stock::Op;
 #[derive(Default)]
 pub(super) struct Auditor {
     written: BTreeMap<ActorId, Vec<(Hash, Op)>>,
+    /// The written entries that no longer count, because no disk has them.
+    lost: BTreeSet<(ActorId, usize)>,
     /// Units stocked minus units removed, by book.
     stocked: BTreeMap<ItemId, i128>,
     /// Units in live sales, by book. An order that two separated catalogs sold counts twice.
@@ -83,8 +85,10 @@ impl Auditor {
     /// Removes entries that were lost with a disk before any other process saw them.
     fn remove_lost_entries(&mut self, actor: ActorId, index: usize) {
         let gone = self.written.entry(actor).or_default().split_off(index);
-        for (_, op) in gone.iter().rev() {
-            self.fold(actor, op, -1);
+        for (offset, (_, op)) in gone.iter().enumerate().rev() {
+            if !self.lost.remove(&(actor, index + offset)) {
+                self.fold(actor, op, -1);
+            }
         }
     }
 
@@ -97,12 +101,17 @@ impl Auditor {
             Op::Void { order } | Op::Advance { order, to: Fulfilment::Cancelled, .. } if sign > 0 => {
                 self.take_back(actor, *order);
             }
-            Op::Retire { actor: retired, end, .. } if sign > 0 => self.retire(*retired, end.seq),
+            // Sales that are named in orders are adopted. Units that were stocked still count.
+            Op::Retire { actor: retired, end, .. } if sign > 0 => {
+                self.discount(*retired, end.seq, |op| matches!(op, Op::Burn { .. } | Op::Sell { .. }));
+            }
             Op::Advance { to, .. } if *to != Fulfilment::Cancelled => (),
-            Op::Void { .. } | Op::Advance { .. } | Op::CancelLine { .. } | Op::Retire { .. } => {
+            Op::Void { .. } | Op::Advance { .. } | Op::CancelLine { .. } => {
                 self.breach("an entry that changes others is gone".into());
             }
-            Op::Open { .. }
+            // If a retirement is lost, the entries after its end stay lost too.
+            Op::Retire { .. }
+            | Op::Open { .. }
             | Op::Give { .. }
             | Op::Fill { .. }
             | Op::Release { .. }
@@ -136,14 +145,22 @@ impl Auditor {
         }
     }
 
-    /// Removes what a retired actor wrote after its end, which was lost with its disk. Sales named in orders are adopted,
-    /// and units that were written off count again. Units that were stocked still count.
-    fn retire(&mut self, actor: ActorId, end: u64) {
-        let after = usize::try_from(end).unwrap_or(usize::MAX);
-        let beyond = self.written.get(&actor).map(|written| written.iter().skip(after));
-        let beyond: Vec<Op> = beyond.into_iter().flatten().map(|(_, op)| op.clone()).collect();
-        for op in beyond.iter().rev().filter(|op| matches!(op, Op::Burn { .. } | Op::Sell { .. })) {
-            self.fold(actor, op, -1);
+    /// Stops counting some of the entries that an actor wrote after `end`, and that were lost with its disk.
+    fn discount(&mut self, actor: ActorId, end: u64, is_selected: fn(&Op) -> bool) {
+        let written = self.written.get(&actor).cloned().unwrap_or_default();
+        for (index, (_, op)) in written.iter().enumerate().skip(usize::try_from(end).unwrap_or(usize::MAX)).rev() {
+            if is_selected(op) && self.lost.insert((actor, index)) {
+                self.fold(actor, op, -1);
+            }
+        }
+    }
+
+    /// Records that a replica is about to retire an actor, and has read all that the `living` ones hold. Write-offs that it still lacks
+    /// are on no disk. Their units can return with any retirement, because the entry that gave them away may be lost too.
+    pub(super) fn retiring(&mut self, held: &Held, living: &BTreeSet<ActorId>) {
+        let gone: Vec<ActorId> = self.written.keys().filter(|actor| !living.contains(actor)).copied().collect();
+        for actor in gone {
+            self.discount(actor, held.head(actor).seq, |op| matches!(op, Op::Burn { .. }));
         }
     }
 

@@ -220,6 +220,7 @@ impl CatalogNode {
             world.reach("a retirement was refused");
             return Err("some entries or transfers of the actor are unknown");
         }
+        world.auditor.borrow_mut().retiring(&held, &living);
         for placed in &last {
             world.auditor.borrow_mut().adopting(placed.at.actor, placed.sale.order, &held);
         }

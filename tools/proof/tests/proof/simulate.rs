@@ -10,8 +10,10 @@ const FULL_LIVES: u64 = 3_000;
 /// Seeds that once failed, each with the cause.
 const ONCE_BROKEN: &[(u64, &str)] = &[
     (375, "data older than its witness was believed, since those who knew better had been rolled back as well"),
+    (1308, "a write-off was lost with both disks, and the check still counted it after the giver's retirement"),
     (1632, "data of a witness that was lost was believed, since those who knew better had been rolled back as well"),
     (1866, "a unit that one lost disk had given to another was inherited, and the sale that it was in was not adopted"),
+    (2112, "a retirement was lost before any other replica saw it, and the check could not undo it"),
     (3138, "sales were adopted, lost with that disk and adopted again, and the check counted them twice"),
     (3363, "units were inherited, the process died, and the last sales of the lost disk were not adopted"),
     (12271, "data of an actor that had been given up was believed, since those who knew better had been rolled back"),
