@@ -133,16 +133,20 @@ impl CatalogNode {
     }
 }
 
-/// Checks at the end that no order waits which could be filled. One whose seller is gone has to wait for the retirement.
+/// Checks at the end that no order waits which could be filled. If its seller or that seller's heir is gone, it has to wait for
+/// the retirement.
 pub(super) fn check_rest(world: &World) {
     let catalogs = world.catalogs.borrow();
     let living: Vec<ActorId> = catalogs.iter().filter_map(|catalog| catalog.replica.me()).collect();
     let disk = catalogs[0].replica.disk.borrow();
     let has_free_copy =
         disk.fold.books.get(&AWAITED_BOOK).is_some_and(|book| living.iter().any(|actor| book.units_of(*actor) > 0));
+    let awaits_retirement = |seller| match disk.held.heir_of(seller) {
+        Some(heir) => !living.contains(&heir),
+        None => !living.contains(&seller) && !disk.held.retired.contains_key(&seller),
+    };
     for StoredOrder { order, sales, .. } in world.orders.borrow()[0].waiting_orders() {
-        let can_be_filled =
-            sales.keys().all(|at| living.contains(&at.actor) || disk.held.retired.contains_key(&at.actor));
+        let can_be_filled = sales.keys().all(|at| !awaits_retirement(at.actor));
         if can_be_filled && (has_free_copy || waiting::is_releasable(&order)) {
             world.breach(format!("order {} waits although its copies are there", order.id));
         }

@@ -16,6 +16,7 @@ const ONCE_BROKEN: &[(u64, &str)] = &[
     (2112, "a retirement was lost before any other replica saw it, and the check could not undo it"),
     (3138, "sales were adopted, lost with that disk and adopted again, and the check counted them twice"),
     (3363, "units were inherited, the process died, and the last sales of the lost disk were not adopted"),
+    (6909, "the heir of a waiting order's seller was lost too, and the check did not wait for its retirement"),
     (12271, "data of an actor that had been given up was believed, since those who knew better had been rolled back"),
 ];
 
