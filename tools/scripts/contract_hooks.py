@@ -5,8 +5,10 @@ belongs to one basket. An order names each item once. A cart belongs to the clie
 can be sent to an e-mail address, a name is visible, and the country decides whether an address needs a postal code. At the desk's
 API, a book has exactly one name, a search has no filters, a correction names a line of its order, and a tracking number has the form of
 one. A till's file has the columns that the query names, a book's details follow the rules of its form, a correction changes the stock, and
-a sale has either a price or a percentage. Valid requests are changed to follow these rules, so that no check has to be disabled; invalid
-ones are sent as they are, except for the cookie. Whole numbers in a path are written without a fraction.
+a sale has either a price or a percentage. A gift card's code has enough letters and digits, and only a refund can be store credit.
+
+Valid requests are changed to follow these rules, so that no check has to be disabled; invalid ones are sent as they are, except for the
+cookie. Whole numbers in a path are written without a fraction.
 """
 
 import contextlib
@@ -60,13 +62,28 @@ def signed_in():
     return dict(ada)
 
 
+def cart_of_known_titles(body):
+    return dict(zip(TITLES, body.get("cart", {}).values()))
+
+
+def user_to_store(body):
+    """A stored cart has the context that was read, under one of its two names. Without a context, the user is new."""
+    names = [name for name in ("context", "version") if name in body]
+    if not names:
+        return {**body, "email": f"contract-{next(NUMBERS)}@example.org", "cart": cart_of_known_titles(body)}
+    cookie = "; ".join(f"{name}={value}" for name, value in signed_in().items())
+    read = urllib.request.Request(f"{SHOP}/user?email={ADA}", headers={"Cookie": cookie})
+    return {"email": ADA, "cart": cart_of_known_titles(body), names[0]: json.load(OPENER.open(read))["user"]["context"]}
+
+
 def of_ada(case):
     case.cookies = signed_in()
-    if case.path == "/user":
+    if case.path == "/user" and case.method == "POST":
+        case.body = user_to_store(case.body)
+    elif case.path == "/user":
         case.query["email"] = ADA
     elif case.path == "/addtocart":
-        quantities = itertools.islice(case.body["cart"].values(), len(TITLES))
-        case.body = {"email": ADA, "cart": dict(zip(TITLES, quantities))}
+        case.body = {"email": ADA, "cart": cart_of_known_titles(case.body)}
     else:
         case.body["userid"] = ADA
         if "item_name" in case.body:
@@ -117,6 +134,10 @@ def of_desk(case):
         case.body = {"shelf": "Novels A"}
     if case.path.endswith("/corrections"):
         case.body["copies"] = case.body["copies"] or 1
+    if case.path.endswith("/gift-cards") and case.body.get("code") is not None:
+        case.body["code"] = "7K2M-Q9XD-04TB-HR5W"
+    if case.path.endswith("/payments") and case.body.get("method") == "store-credit":
+        case.body["method"] = "cash"
     if case.path.endswith("/sale"):
         case.body = {"percent": 20}
 

@@ -96,6 +96,7 @@ pub(crate) struct NewGiftCard {
     #[schema(value_type = String, pattern = "^(sold|store-credit|replacement)$")]
     origin: CardOrigin,
     /// The card's own code, with 12 to 64 letters and digits. Without it, the shop makes one.
+    #[schema(min_length = 12)]
     code: Option<String>,
 }
 
@@ -270,7 +271,8 @@ fn describe_issue() -> Described {
     let description = "Take the money at your till, and print the `code`. A repeated request returns the same card.";
     let described = managing("deskIssueGiftCard", "Issue a gift card", description)
         .takes([required_key("The number of the receipt, and of the card on it.", "receipt-815-1")])
-        .takes_body(json_body_of::<NewGiftCard>(&json!({"amount_cents": 2500, "origin": "sold"}), "The card."));
+        .takes_body(json_body_of::<NewGiftCard>(&json!({"amount_cents": 2500, "origin": "sold"}), "The card."))
+        .refuses(&[(409, ProblemKind::GiftCardRefused, "A gift card with this code exists already.")]);
     with_answer(described, &DeskGiftCard { code: Some(EXAMPLE_CODE.into()), ..example() })
 }
 
