@@ -67,7 +67,7 @@ def cart_of_known_titles(body):
 
 
 def user_to_store(body):
-    """A stored cart has the context that was read, under one of its two names. Without a context, the user is new."""
+    """To store a cart, send it with the context from GET /user, as `context` or `version`. Without one, the request creates a user."""
     names = [name for name in ("context", "version") if name in body]
     if not names:
         return {**body, "email": f"contract-{next(NUMBERS)}@example.org", "cart": cart_of_known_titles(body)}
@@ -135,7 +135,7 @@ def of_desk(case):
     if case.path.endswith("/corrections"):
         case.body["copies"] = case.body["copies"] or 1
     if case.path.endswith("/gift-cards") and case.body.get("code") is not None:
-        case.body["code"] = "7K2M-Q9XD-04TB-HR5W"
+        case.body["code"] = f"7K2M-Q9XD-{next(NUMBERS):08}"
     if case.path.endswith("/payments") and case.body.get("method") == "store-credit":
         case.body["method"] = "cash"
     if case.path.endswith("/sale"):

@@ -178,7 +178,7 @@ impl Fleet {
         self.0.table.heard_from(name);
     }
 
-    /// Probes the members that are down at once, after a sign that one of them may be back.
+    /// Requests an early probe of each member that is down. A prober that is backing off after lost connections ignores that.
     pub fn probe_down_members(&self) {
         for member in self.members().iter().filter(|member| self.is_down(&member.name)) {
             self.0.table.heard_from(&member.name);

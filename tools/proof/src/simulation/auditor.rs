@@ -101,7 +101,7 @@ impl Auditor {
             Op::Void { order } | Op::Advance { order, to: Fulfilment::Cancelled, .. } if sign > 0 => {
                 self.take_back(actor, *order);
             }
-            // Sales that are named in orders are adopted. Units that were stocked still count.
+            // Sales and write-offs after the end no longer count, but deliveries do. Sales that are named in orders are adopted.
             Op::Retire { actor: retired, end, .. } if sign > 0 => {
                 self.discount(*retired, end.seq, |op| matches!(op, Op::Burn { .. } | Op::Sell { .. }));
             }
@@ -155,12 +155,12 @@ impl Auditor {
         }
     }
 
-    /// Records that a replica is about to retire an actor, and has read all that the `living` ones hold. Write-offs that it still lacks
-    /// are on no disk. Their units can return with any retirement, because the entry that gave them away may be lost too.
-    pub(super) fn retiring(&mut self, held: &Held, living: &BTreeSet<ActorId>) {
-        let gone: Vec<ActorId> = self.written.keys().filter(|actor| !living.contains(actor)).copied().collect();
-        for actor in gone {
-            self.discount(actor, held.head(actor).seq, |op| matches!(op, Op::Burn { .. }));
+    /// Stops counting the write-offs that none of the catalogs' `disks` holds. Their units can return when any actor is retired, because
+    /// the transfer to the actor that wrote them off may be lost too.
+    pub(super) fn forget_lost_write_offs(&mut self, disks: &[Held]) {
+        for actor in self.written.keys().copied().collect::<Vec<_>>() {
+            let end = disks.iter().map(|held| held.head(actor).seq).max().unwrap_or(0);
+            self.discount(actor, end, |op| matches!(op, Op::Burn { .. }));
         }
     }
 

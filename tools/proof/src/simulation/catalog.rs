@@ -220,7 +220,8 @@ impl CatalogNode {
             world.reach("a retirement was refused");
             return Err("some entries or transfers of the actor are unknown");
         }
-        world.auditor.borrow_mut().retiring(&held, &living);
+        let disks: Vec<_> = world.catalogs.borrow().iter().map(|one| one.replica.disk.borrow().held.clone()).collect();
+        world.auditor.borrow_mut().forget_lost_write_offs(&disks);
         for placed in &last {
             world.auditor.borrow_mut().adopting(placed.at.actor, placed.sale.order, &held);
         }

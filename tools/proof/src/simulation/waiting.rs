@@ -133,8 +133,8 @@ impl CatalogNode {
     }
 }
 
-/// Checks at the end that no order waits which could be filled. If its seller or that seller's heir is gone, it has to wait for
-/// the retirement.
+/// Checks at the end that no order waits which could be filled. An order may wait if its seller, or the heir that took over,
+/// is gone and not yet retired.
 pub(super) fn check_rest(world: &World) {
     let catalogs = world.catalogs.borrow();
     let living: Vec<ActorId> = catalogs.iter().filter_map(|catalog| catalog.replica.me()).collect();
