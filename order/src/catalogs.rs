@@ -62,10 +62,11 @@ impl Catalogs {
     }
 
     /// Returns the ready catalogs in the order in which to ask them: any with an unanswered request, as they may have
-    /// sold the order already, then the basket's home, then the rest.
+    /// sold the order already, then the basket's home unless it lags, then the rest.
     fn ranked(&self, purchase: &Purchase, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut members = self.fleet.ready();
         self.homes.rank(&purchase.basket.first().key(), &mut members, |member| member.name.as_str());
+        self.fleet.put_lagging_last(&mut members);
         requests.put_first(&mut members, |member| &member.name);
         members
     }

@@ -119,13 +119,14 @@ impl<M: Stored> Links<M> {
         });
     }
 
-    /// The peers whose copies are worth waiting for: those that are not known to be down, and not far behind.
+    /// The peers whose copies are worth waiting for: those that are not known to be down or lagging, and not far behind.
     pub fn keeping_up(&self) -> Vec<String> {
         let published = self.replica.published();
         let Some(me) = published.me else { return Vec::new() };
         let near = |peer: &&Member| {
             let held = self.replica.held_by(peer.name.as_str(), me);
-            !self.fleet.is_down(&peer.name) && held + FAR_BEHIND >= published.seq(me)
+            let is_responsive = !self.fleet.is_down(&peer.name) && !self.fleet.keeps_lagging(&peer.name);
+            is_responsive && held + FAR_BEHIND >= published.seq(me)
         };
         self.fleet.members().iter().filter(near).map(|peer| peer.name.to_string()).collect()
     }

@@ -72,6 +72,17 @@ impl Fleet {
         self.0.table.candidates()
     }
 
+    /// Moves the members to the end whose last probe took longer than any round trip should. They still answer, but a purchase would
+    /// take seconds there.
+    pub fn put_lagging_last(&self, members: &mut [Member]) {
+        members.sort_by_key(|member| self.0.table.slow_probes(&member.name) > 0);
+    }
+
+    /// Whether several probes of this member in a row took that long. A single one may only have lost a packet.
+    pub fn keeps_lagging(&self, name: &ReplicaName) -> bool {
+        self.0.table.slow_probes(name) > 1
+    }
+
     /// Whether this member is ready; false for other replicas.
     pub fn is_ready(&self, name: &ReplicaName) -> bool {
         self.0.table.is_ready(name)

@@ -254,10 +254,11 @@ impl Orders {
 
     /// Returns the ready replicas in the order in which a purchase tries them. This is the round robin's order, with
     /// two exceptions. A replica with an unanswered request comes first, as it may already have the order. A replica
-    /// that has recently refused purchases comes last.
+    /// that lags, or has recently refused purchases, comes last.
     fn ranked_for(&self, turn: Turn, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut candidates = self.fleet().ready();
         turn.apply(&mut candidates);
+        self.fleet().put_lagging_last(&mut candidates);
         self.refusals.put_last(&mut candidates, Instant::now());
         requests.put_first(&mut candidates, |member| &member.name);
         candidates

@@ -5,6 +5,7 @@ use crate::clock::{self, ClockJump};
 use crate::disk::DiskStatus;
 use crate::health::Ready;
 use cluster::{Member, ReplicaName};
+use domain::timeouts::MAX_ROUND_TRIP;
 use serde_json::{Value, json};
 use std::fmt;
 use std::time::{Duration, Instant};
@@ -157,6 +158,8 @@ struct Row {
     marks: u64,
     /// Whether it counts as down only because its answers are late. It was ready before, for all we know.
     may_be_slow: bool,
+    /// How many of its latest successful probes in a row took longer than [`MAX_ROUND_TRIP`].
+    slow_probes: u32,
     /// When it stopped being ready, or was first watched; `None` while it is ready.
     outage_start: Option<Instant>,
     /// Whether the log has a warning about the current outage.
@@ -170,6 +173,7 @@ impl Table {
             seen: Seen::unknown(member, since_ms),
             marks: 0,
             may_be_slow: false,
+            slow_probes: 0,
             outage_start: Some(Instant::now()),
             has_warning: false,
         };
@@ -191,6 +195,10 @@ impl Table {
 
     pub(super) fn may_be_slow(&self, name: &ReplicaName) -> bool {
         self.rows.borrow().iter().any(|row| row.seen.member.name == *name && row.may_be_slow)
+    }
+
+    pub(super) fn slow_probes(&self, name: &ReplicaName) -> u32 {
+        self.rows.borrow().iter().find(|row| row.seen.member.name == *name).map_or(0, |row| row.slow_probes)
     }
 
     pub(super) fn is_starting(&self) -> bool {
@@ -242,6 +250,10 @@ impl Table {
             if is_good && row.marks != marks {
                 recorded = false;
                 return false;
+            }
+            if let Finding::Ready { rtt_us, .. } = finding {
+                let is_slow = Duration::from_micros(rtt_us) > MAX_ROUND_TRIP;
+                row.slow_probes = if is_slow { row.slow_probes.saturating_add(1) } else { 0 };
             }
             match finding {
                 Finding::Silent { reason } => row.fall_silent(reason),
@@ -405,6 +417,17 @@ mod tests {
         assert!(!table.is_ready(&name("orderA")));
         assert!(table.record(0, good(), table.marks(0)));
         assert!(table.is_ready(&name("orderA")));
+    }
+
+    #[test]
+    fn slow_probes_are_counted_until_one_is_quick() {
+        let table = pair();
+        let count_after = |rtt_us| {
+            table.record(0, Finding::Ready { report: super::Report::default(), rtt_us }, 0);
+            table.slow_probes(&name("orderA"))
+        };
+        assert_eq!([300_000, 900_000, 600_000, 1_000].map(count_after), [0, 1, 2, 0]);
+        assert_eq!(table.slow_probes(&name("orderB")), 0);
     }
 
     #[test]
