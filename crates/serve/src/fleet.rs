@@ -72,13 +72,13 @@ impl Fleet {
         self.0.table.candidates()
     }
 
-    /// Moves the members to the end whose last probe took longer than any round trip should. They still answer, but a purchase would
-    /// take seconds there.
+    /// Moves lagging members to the end. A member lags if its last probe took longer than `MAX_ROUND_TRIP`. It still answers, but a
+    /// purchase would take seconds there.
     pub fn put_lagging_last(&self, members: &mut [Member]) {
         members.sort_by_key(|member| self.0.table.slow_probes(&member.name) > 0);
     }
 
-    /// Whether several probes of this member in a row took that long. A single one may only have lost a packet.
+    /// Whether this member has lagged in several probes in a row. A single slow probe may only mean that a packet was lost.
     pub fn keeps_lagging(&self, name: &ReplicaName) -> bool {
         self.0.table.slow_probes(name) > 1
     }
