@@ -310,13 +310,26 @@ mod tests {
         let books = cache.absorb_all(vec![state(1, &[(1, 1, 5)]), state(2, &[(1, 1, 5)])], Instant::now());
         let list = Arc::new(BookList::new(books, Instant::now()));
         cache.keep_topic("novels", Arc::clone(&list));
-        let first = list.body_or(&cache);
-        assert_eq!(list.body_or(&cache).as_ptr(), first.as_ptr(), "rendered once");
+        let first = list.body(&cache, |_| false);
+        assert_eq!(list.body(&cache, |_| false).as_ptr(), first.as_ptr(), "rendered once");
 
         cache.absorb(BookUpdate { state: state(2, &[(1, 2, 4)]), asked_at: None });
-        let second = list.body_or(&cache);
+        let second = list.body(&cache, |_| false);
         assert_ne!(second, first);
         assert!(String::from_utf8_lossy(&second).contains("\"count\":4"));
+    }
+
+    #[test]
+    fn a_buyer_sees_the_purchase_in_a_list_that_has_not_counted_the_change() {
+        let cache = Cache::new(CacheMode::Join);
+        // The cache does not hold this list, as after a refresh has replaced it.
+        let list = BookList::new(cache.absorb_all(vec![state(1, &[(1, 1, 5)])], Instant::now()), Instant::now());
+        list.body(&cache, |_| false);
+
+        let sold = state(1, &[(1, 2, 4)]);
+        cache.absorb(fetched_update(sold.clone()));
+        let body = list.body(&cache, |books| !books[0].state().contains(&sold.versions()));
+        assert!(String::from_utf8_lossy(&body).contains("\"count\":4"));
     }
 
     #[test]

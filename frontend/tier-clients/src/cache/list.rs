@@ -71,12 +71,14 @@ pub struct BookList {
     asked_at: Instant,
     /// Number of changes of the list's books.
     changes: AtomicU64,
-    body: Mutex<Option<Body>>,
+    body: Mutex<Option<Arc<Body>>>,
 }
 
 #[derive(Debug)]
 struct Body {
     bytes: Bytes,
+    /// The books in the states that it shows.
+    books: Vec<Arc<Book>>,
     /// The number of changes when it was rendered.
     changes: u64,
     /// When the next sale begins or ends, in Unix milliseconds.
@@ -115,21 +117,26 @@ impl BookList {
     }
 
     /// Returns the body of the classic `GET /search` with these books. Renders it only if a book or its price has changed.
-    pub fn body_or(&self, cache: &Cache) -> Bytes {
+    ///
+    /// A change is counted a moment after its book has entered the cache, and not at all in a list that was replaced. So
+    /// `is_too_old` is asked about the books of the last body, for a reader who must not see an older state even then.
+    pub fn body(&self, cache: &Cache, is_too_old: impl FnOnce(&[Arc<Book>]) -> bool) -> Bytes {
         // Read before the books: a change in between only makes the next request render again.
         let changes = self.changes.load(Ordering::Acquire);
-        if let Some(body) = &*self.body.lock().unwrap_or_else(PoisonError::into_inner)
+        let last = self.body.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        if let Some(body) = last
             && body.changes == changes
             && body.until_ms.is_none_or(|until_ms| clock::now_ms() < until_ms)
+            && !is_too_old(&body.books)
         {
             return body.bytes.clone();
         }
-        let current = cache.current(self);
+        let books = cache.current(self);
         let now_ms = clock::now_ms();
-        let until_ms = current.iter().filter_map(|book| book.state().next_price_change_ms(now_ms)).min();
-        let bytes = list_body(current.iter().map(Arc::as_ref));
+        let until_ms = books.iter().filter_map(|book| book.state().next_price_change_ms(now_ms)).min();
+        let bytes = list_body(books.iter().map(Arc::as_ref));
         *self.body.lock().unwrap_or_else(PoisonError::into_inner) =
-            Some(Body { bytes: bytes.clone(), changes, until_ms });
+            Some(Arc::new(Body { bytes: bytes.clone(), books, changes, until_ms }));
         bytes
     }
 

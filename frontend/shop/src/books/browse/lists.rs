@@ -49,7 +49,7 @@ impl Browse {
             let stale = found.stale || any_is_older(&books, seen);
             return Ok(Found { value: body, hit: found.hit, stale });
         }
-        let body = found.value.body_or(&self.0.cache);
+        let body = found.value.body(&self.0.cache, |books| any_is_older(books, seen));
         Ok(found.map(|_| body))
     }
 
@@ -225,5 +225,6 @@ impl Browse {
 
 /// Returns whether the session has seen a newer state of any of these books.
 pub(super) fn any_is_older(books: &[Arc<Book>], seen: &Seen) -> bool {
-    books.iter().any(|book| !seen.allows(book.state()))
+    // Most sessions remember no book, and then a long list costs nothing.
+    seen.items().next().is_some() && books.iter().any(|book| !seen.allows(book.state()))
 }
