@@ -3,11 +3,12 @@
 use crate::stage::{WAIT_TIMEOUT, caller, free_port, listener, member, secrets, start};
 use actix_web::web::ServiceConfig;
 use cluster::{Member, Secrets};
+use domain::timeouts::MAX_ROUND_TRIP;
 use serde_json::{Value, json};
 use serve::{CallError, Fleet, State};
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::io::AsyncReadExt as _;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::time::timeout;
 
 fn no_routes(_: &mut ServiceConfig) {}
@@ -124,6 +125,36 @@ async fn a_member_whose_connections_take_longer_than_a_probe_is_patient_becomes_
     });
     let fleet = Fleet::watch(caller(&secrets).encrypting(), vec![member("catalogA", port)]);
     assert!(fleet.until_any_ready(WAIT_TIMEOUT).await);
+    relay.abort();
+    shop.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_member_behind_a_very_slow_link_comes_last() {
+    let secrets = secrets();
+    let shop = start(member("catalogA", 0), &secrets, no_routes);
+    let (listener, port) = listener().await;
+    let target = shop.member.address();
+    let relay = tokio::spawn(async move {
+        while let Ok((client, _)) = listener.accept().await {
+            let (mut requests, mut to_client) = client.into_split();
+            let (mut answers, mut to_server) = tokio::net::TcpStream::connect(&target).await.unwrap().into_split();
+            tokio::spawn(async move { tokio::io::copy(&mut answers, &mut to_client).await });
+            tokio::spawn(async move {
+                let mut buffer = [0; 4096];
+                while let Ok(length @ 1..) = requests.read(&mut buffer).await {
+                    tokio::time::sleep(MAX_ROUND_TRIP).await;
+                    to_server.write_all(&buffer[..length]).await.unwrap();
+                }
+            });
+        }
+    });
+    let (slow, other) = (member("catalogA", port), member("catalogB", free_port().await));
+    let fleet = watch(&secrets, &[&slow, &other]);
+    wait_for_state(&fleet, |_| fleet.keeps_lagging(&slow.name)).await;
+    let mut members = fleet.members().to_vec();
+    fleet.put_lagging_last(&mut members);
+    assert_eq!(members, [other, slow]);
     relay.abort();
     shop.stop().await;
 }
