@@ -182,7 +182,7 @@ pub enum BalanceChange {
         total: u64,
         purpose: Purpose,
     },
-    /// Records that an order's draw was refused. It takes nothing more, so a repetition that is still on its way gets this answer too.
+    /// Records that a draw was refused, so that a repetition that is still on its way gets this answer too.
     Refuse {
         draw: DrawId,
         reason: BalanceRefusal,
@@ -244,7 +244,7 @@ impl BalanceEntry {
 pub struct DrawTotals {
     pub taken: u64,
     pub returned: u64,
-    /// Why the draw takes nothing more.
+    /// Why the draw was refused.
     pub refusal: Option<BalanceRefusal>,
 }
 
@@ -260,7 +260,15 @@ impl DrawTotals {
         match change {
             BalanceChange::Take { total, .. } => Self { taken: self.taken.max(total), ..self },
             BalanceChange::Return { total, .. } => Self { returned: self.returned.max(total), ..self },
-            BalanceChange::Refuse { reason, .. } => Self { refusal: self.refusal.max(Some(reason)), ..self },
+            BalanceChange::Refuse { reason, .. } => {
+                let refusal = match (self.refusal, reason) {
+                    (Some(BalanceRefusal::Short(old)), BalanceRefusal::Short(new)) => {
+                        Some(BalanceRefusal::Short(old.min(new)))
+                    }
+                    (old, new) => old.max(Some(new)),
+                };
+                Self { refusal, ..self }
+            }
             BalanceChange::Open(_)
             | BalanceChange::Block
             | BalanceChange::BlockFor(_)

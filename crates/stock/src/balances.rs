@@ -2,7 +2,8 @@
 //!
 //! Unlike a unit of stock, a balance has no owner. A catalog that changes one works in three steps:
 //!
-//! 1. It writes what [`Balances::decide`] allows. It also writes that it refuses an order, which makes the refusal final.
+//! 1. It writes what [`Balances::decide`] allows. It also writes that it refuses an order, or that a card has too little for a
+//!    payment at the counter, which makes the refusal final.
 //! 2. It waits until every catalog has stored the entry, and then reads their journals.
 //! 3. It answers with [`Balances::confirm`].
 //!
@@ -66,22 +67,24 @@ impl Balances {
             // A card keeps its first value, so an import that is repeated after some spending refills nothing.
             BalanceChange::Open(_) => balance.card().is_none(),
             // `confirm` reports the refusal, once every catalog has stored it.
-            BalanceChange::Take { .. } | BalanceChange::Refuse { .. } if totals.refusal.is_some() => false,
+            BalanceChange::Take { total, purpose, .. } if is_refused(totals, total, purpose) => false,
+            BalanceChange::Refuse { .. } => totals.after(change) != totals,
             BalanceChange::Take { draw, total, purpose, max_uses } => {
                 let missing = missing_amount(totals, total, purpose)?;
                 if missing > 0
                     && let Err(reason) = check_enough(&balance, missing, (purpose, max_uses), now_ms)
                 {
-                    return match purpose {
-                        Purpose::Order(_) => self.decide(id, BalanceChange::Refuse { draw, reason }, by, now_ms),
-                        Purpose::Counter | Purpose::Revocation | Purpose::LostInRestore | Purpose::Replacement(_) => {
-                            Err(reason)
+                    return match (purpose, reason) {
+                        // A refund may refill the card at any moment, while a repetition of the request is still on its way.
+                        (Purpose::Order(_), _) | (Purpose::Counter, BalanceRefusal::Short(_)) => {
+                            self.decide(id, BalanceChange::Refuse { draw, reason }, by, now_ms)
                         }
+                        _ => Err(reason),
                     };
                 }
                 missing > 0
             }
-            BalanceChange::Refuse { .. } | BalanceChange::Reveal => true,
+            BalanceChange::Reveal => true,
             BalanceChange::Return { total, .. } => totals.returned < total,
             BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
                 balance.card().ok_or(BalanceRefusal::Unknown)?;
@@ -121,6 +124,14 @@ impl Balances {
             | BalanceChange::Reveal
             | BalanceChange::Unblock => Ok(balance),
         }
+    }
+}
+
+/// Whether an earlier refusal stops a request to take this total. A till may still ask for what was left, under the same key.
+const fn is_refused(totals: DrawTotals, total: u64, purpose: Purpose) -> bool {
+    match (purpose, totals.refusal) {
+        (Purpose::Counter, Some(BalanceRefusal::Short(cents))) => cents < total,
+        (_, refusal) => refusal.is_some(),
     }
 }
 

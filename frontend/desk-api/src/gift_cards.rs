@@ -284,7 +284,7 @@ fn describe_check() -> Described {
 
 fn describe_spend() -> Described {
     let description = "Takes the whole amount or nothing, once for each key. After a 503 that is not `definite`, repeat the request \
-        before you accept the payment.";
+        before you accept the payment. If the card has too little, that key can then take at most what was left, even after a refund.";
     let card = DeskGiftCard { balance_cents: 1625, payment: Some(EXAMPLE_ID.to_string()), ..example() };
     describe_change("deskSpendGiftCard", "Take a payment from a gift card", description, &card)
         .takes([required_key("The number of the receipt.", "receipt-816")])

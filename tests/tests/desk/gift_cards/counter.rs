@@ -80,6 +80,28 @@ async fn import(service: &Service, file: &str) -> (Answer, Answer) {
 }
 
 #[tokio::test]
+async fn a_refused_payment_takes_nothing_when_its_request_arrives_again_after_a_refund() {
+    let paying = start().await;
+    let (service, shop) = (&paying.service, &paying.service.shop);
+    let card = GiftCard::issue(shop, 1000).await;
+    let payment = card.spend(shop, "till-1", 700).await.string("/payment");
+    card.spend(shop, "till-2", 750).await.is_problem(409, "gift-card-refused");
+    card.spend(shop, "till-3", 200).await.has_status(200);
+    card.spend(shop, "till-2", 300).await.has_text(&["only 100 cents left"]);
+    service.submits(&card.desk(), &[("what", "refund"), ("key", &payment), ("amount", "7")]).await;
+    card.wait_for_balance(shop, 800).await;
+
+    for cents in [750, 300] {
+        card.spend(shop, "till-2", cents).await.is_problem(409, "gift-card-refused");
+    }
+    // The till can still take what it was told is left.
+    card.spend(shop, "till-2", 100).await.has_status(200);
+    card.wait_for_balance(shop, 700).await;
+    service.desk.opens(&card.desk()).await.has_status(200);
+    assert_eq!(reported_amounts(service).await, ["0.00 10.00 0.00 7.00 10.00 0.00 7.00"]);
+}
+
+#[tokio::test]
 async fn a_second_import_refills_no_card() {
     let paying = start().await;
     let (service, shop) = (&paying.service, &paying.service.shop);
