@@ -153,6 +153,8 @@ struct Purchase {
     confirmed: BTreeSet<(Uuid, u64)>,
     /// The first definite refusal.
     refused: Option<(u16, String)>,
+    /// When that request began and ended.
+    refusal_span: (u64, u64),
     /// Time of the last request without a definite answer.
     unanswered_ms: Option<u64>,
     /// Whether that request could still buy when the refused one was sent.
@@ -175,6 +177,7 @@ impl Case {
                     let can_still_buy = |unanswered| entry.at_ms < unanswered + MAX_QUESTION_AGE_MS;
                     purchase.in_doubt = purchase.unanswered_ms.is_some_and(can_still_buy);
                     purchase.refused = Some((*status, says.clone()));
+                    purchase.refusal_span = (entry.at_ms, entry.at_ms + entry.took_ms);
                 }
                 Answer::No { .. } => {}
                 _ => purchase.unanswered_ms = Some(entry.at_ms),

@@ -5,12 +5,13 @@ use super::{Case, Spans, Verdict};
 use crate::cards::{CARD_CENTS, CODE_USES, CardView, has_open_work};
 use crate::fault::Replica;
 use crate::wares::WITH_CARDS;
-use domain::balance::BalanceId;
+use domain::balance::{BalanceEntry, BalanceId, DrawTotals};
 use domain::billing::signed;
 use domain::draw::DrawKey;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
 use std::collections::BTreeSet;
+use stock::Op;
 
 const ONCE: &str = "no gift card pays more than its value, and no code is used more often than it may be";
 const ADDS_UP: &str = "the report of gift cards agrees to the cent with the orders and the till";
@@ -30,7 +31,8 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
         }
         overspent.extend((left < 0).then(|| format!("card {id} has paid {} cents too much", -left)));
         if outstanding != left || opening + issued + imported + refunded - spent - written_off != left {
-            uneven.push(format!("card {id} should have {left} cents, but the report has {:?}", view.report.get(id)));
+            let (report, draws) = (view.report.get(id), describe_draws(case, *id));
+            uneven.push(format!("card {id} should have {left} cents, but the report has {report:?} ({draws})"));
         }
     }
     let is_open = |order: &&Order| order.fulfilment() != Fulfilment::Cancelled;
@@ -79,6 +81,25 @@ fn possible_refunds(orders: &[&Order], id: BalanceId) -> BTreeSet<i64> {
         }
     }
     sums
+}
+
+/// Describes what the till and each order believe that they have got from a card, and the card's entries at the catalogs.
+fn describe_draws(case: &Case, id: BalanceId) -> String {
+    let view = &case.closing.service.cards;
+    let mut parts = vec![format!("the till has {}", view.till_cents[&id])];
+    for order in &view.orders {
+        let totals = order.draw_totals(DrawKey { balance: id, form: 0 });
+        parts
+            .extend((totals != DrawTotals::default()).then(|| format!("order {} has {}", order.number, totals.kept())));
+    }
+    for entry in case.closing.catalogs.iter().take(1).flat_map(|catalog| &catalog.journal) {
+        if let Op::Balance(BalanceEntry { balance, change, at_ms, .. }) = &entry.body
+            && *balance == id
+        {
+            parts.push(format!("at {at_ms}: {change:?}"));
+        }
+    }
+    parts.join(", ")
 }
 
 /// What the orders and the till believe that they have got from a card.
