@@ -44,6 +44,12 @@ impl GiftCard {
         post(shop, &format!("/gift-cards/{}/payments", self.id), key, &json!({"amount_cents": cents})).await
     }
 
+    /// Puts a payment at the till back on the card.
+    pub async fn refund(&self, shop: &Cluster, payment: &str, cents: u64) -> Answer {
+        post(shop, &format!("/gift-cards/{}/refunds", self.id), "-", &json!({"payment": payment, "total_cents": cents}))
+            .await
+    }
+
     pub async fn wait_for_balance(&self, shop: &Cluster, cents: u64) {
         wait_until(TASK_TIMEOUT, &format!("the card has {cents} cents"), async || {
             let card = post(shop, "/gift-card-checks", "-", &json!({"code": self.code})).await;

@@ -2,8 +2,8 @@
 //!
 //! Unlike a unit of stock, a balance has no owner. A catalog that changes one works in three steps:
 //!
-//! 1. It writes what [`Balances::decide`] allows. It also writes that it refuses an order, or that a card has too little for a
-//!    payment at the counter, which makes the refusal final.
+//! 1. It writes what [`Balances::decide`] allows. It also writes that it refuses an order, or a payment at the counter that a
+//!    refund could make possible. That makes the refusal final.
 //! 2. It waits until every catalog has stored the entry, and then reads their journals.
 //! 3. It answers with [`Balances::confirm`].
 //!
@@ -75,8 +75,9 @@ impl Balances {
                     && let Err(reason) = check_enough(&balance, missing, (purpose, max_uses), now_ms)
                 {
                     return match (purpose, reason) {
-                        // A refund may refill the card at any moment, while a repetition of the request is still on its way.
-                        (Purpose::Order(_), _) | (Purpose::Counter, BalanceRefusal::Short(_)) => {
+                        // A refund may refill or revive the card at any moment, while a repetition of the request is still on its way.
+                        (Purpose::Order(_), _)
+                        | (Purpose::Counter, BalanceRefusal::Short(_) | BalanceRefusal::Expired) => {
                             self.decide(id, BalanceChange::Refuse { draw, reason }, by, now_ms)
                         }
                         _ => Err(reason),
@@ -130,7 +131,7 @@ impl Balances {
 /// Whether an earlier refusal stops a request to take this total. A till may still ask for what was left, under the same key.
 const fn is_refused(totals: DrawTotals, total: u64, purpose: Purpose) -> bool {
     match (purpose, totals.refusal) {
-        (Purpose::Counter, Some(BalanceRefusal::Short(cents))) => cents < total,
+        (Purpose::Counter, Some(BalanceRefusal::Short(cents))) => totals.taken == 0 && cents < total,
         (_, refusal) => refusal.is_some(),
     }
 }

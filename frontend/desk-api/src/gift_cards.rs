@@ -283,8 +283,9 @@ fn describe_check() -> Described {
 }
 
 fn describe_spend() -> Described {
-    let description = "Takes the whole amount or nothing, once for each key. After a 503 that is not `definite`, repeat the request \
-        before you accept the payment. If the card has too little, that key can then take at most what was left, even after a refund.";
+    let description = "Takes the whole amount or nothing, once for each key. After a timeout or a 503, repeat the request until \
+        it is accepted or refused, because an earlier attempt may have taken the money. If the card has too little or has expired, a \
+        later refund does not change the answer for that key.";
     let card = DeskGiftCard { balance_cents: 1625, payment: Some(EXAMPLE_ID.to_string()), ..example() };
     describe_change("deskSpendGiftCard", "Take a payment from a gift card", description, &card)
         .takes([required_key("The number of the receipt.", "receipt-816")])

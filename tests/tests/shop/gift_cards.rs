@@ -74,10 +74,13 @@ async fn cards_wait_for_every_catalog_and_survive_a_lost_disk() {
     let first = PlacedOrder::from_answer(&order(shop, 201, &with_card).await);
     service.submits(&blocked.desk(), &[("what", "block")]).await;
 
+    let payment = uuid::Uuid::new_v4().to_string();
     for catalog in ["catalogB", "catalogA"] {
         shop.kill(catalog).await;
         send_order(&shop.customer(), catalog, &with_card).await.is_problem(503, "balances-unavailable");
         card.spend(shop, catalog, 100).await.has_status(503);
+        // Only the missing catalog might know this payment.
+        card.refund(shop, &payment, 100).await.has_status(503);
         order(shop, 201, &order_body(&[(1, 1)], &[])).await;
         if catalog == "catalogA" {
             shop.wipe(catalog);
@@ -85,6 +88,7 @@ async fn cards_wait_for_every_catalog_and_survive_a_lost_disk() {
         shop.launch(catalog);
         shop.wait_until_ready(catalog).await;
     }
+    until_status(409, async || card.refund(shop, &payment, 100).await).await;
     until_status(409, async || card.spend(shop, "too-much", 1001).await).await;
     until_status(409, async || blocked.spend(shop, "blocked", 1).await).await;
     until_status(200, async || card.spend(shop, "rest", 1000).await).await;

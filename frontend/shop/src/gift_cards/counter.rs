@@ -203,6 +203,11 @@ impl GiftCards {
         by: &OperatorName,
     ) -> Result<(), CounterError> {
         if !(1..=card.counter_payment(draw).taken).contains(&total_cents) {
+            // A catalog that has lost data may lack the payment until it has heard from its peers.
+            if !self.catalogs.balances(&[card.id]).await.map_err(Problem::from)?.is_available {
+                let detail = "This payment can't be looked up while a catalog is not responding.";
+                return Err(Problem::definite(503, ProblemKind::BalancesUnavailable, detail).into());
+            }
             let detail = "This card has no such payment at the counter, or it was smaller.";
             return Err(Problem::definite(409, ProblemKind::GiftCardRefused, detail).into());
         }

@@ -88,7 +88,7 @@ async fn a_refused_payment_takes_nothing_when_its_request_arrives_again_after_a_
     card.spend(shop, "till-2", 750).await.is_problem(409, "gift-card-refused");
     card.spend(shop, "till-3", 200).await.has_status(200);
     card.spend(shop, "till-2", 300).await.has_text(&["only 100 cents left"]);
-    service.submits(&card.desk(), &[("what", "refund"), ("key", &payment), ("amount", "7")]).await;
+    card.refund(shop, &payment, 700).await.has_status(200);
     card.wait_for_balance(shop, 800).await;
 
     for cents in [750, 300] {
@@ -96,6 +96,7 @@ async fn a_refused_payment_takes_nothing_when_its_request_arrives_again_after_a_
     }
     // The till can still take what it was told is left.
     card.spend(shop, "till-2", 100).await.has_status(200);
+    card.spend(shop, "till-2", 300).await.is_problem(422, "other-use");
     card.wait_for_balance(shop, 700).await;
     service.desk.opens(&card.desk()).await.has_status(200);
     assert_eq!(reported_amounts(service).await, ["0.00 10.00 0.00 7.00 10.00 0.00 7.00"]);
