@@ -21,7 +21,7 @@ pub mod history;
 use crate::gift_card::CodeEnding;
 use crate::{DAY_MS, NotValid, OperatorName, OrderId, OrderNumber, Problem, ProblemKind, range};
 use serde::{Deserialize, Serialize};
-use std::{fmt, str::FromStr};
+use std::{fmt, num::NonZeroU16, str::FromStr};
 use uuid::Uuid;
 
 /// How long an expired card can be used again after a refund to it, in milliseconds: 30 days.
@@ -182,7 +182,7 @@ pub enum BalanceChange {
         total: u64,
         purpose: Purpose,
     },
-    /// Records that a draw was refused, so that a repetition that is still on its way gets this answer too.
+    /// Records that a draw was refused, so that a repetition that is still on its way takes nothing.
     Refuse {
         draw: DrawId,
         reason: BalanceRefusal,
@@ -244,8 +244,10 @@ impl BalanceEntry {
 pub struct DrawTotals {
     pub taken: u64,
     pub returned: u64,
-    /// Why the draw was refused.
+    /// Why the draw was refused. Of several reasons, this is the one that allows the least.
     pub refusal: Option<BalanceRefusal>,
+    /// The time of the latest refusal, in Unix milliseconds.
+    pub refused_ms: u64,
 }
 
 impl DrawTotals {
@@ -254,20 +256,15 @@ impl DrawTotals {
         self.taken.saturating_sub(self.returned)
     }
 
-    /// Returns the totals after a change of this draw.
+    /// Returns the totals after an entry of this draw.
     #[must_use]
-    pub fn after(self, change: BalanceChange) -> Self {
-        match change {
+    pub fn after(self, entry: &BalanceEntry) -> Self {
+        match entry.change {
             BalanceChange::Take { total, .. } => Self { taken: self.taken.max(total), ..self },
             BalanceChange::Return { total, .. } => Self { returned: self.returned.max(total), ..self },
             BalanceChange::Refuse { reason, .. } => {
-                let refusal = match (self.refusal, reason) {
-                    (Some(BalanceRefusal::Short(old)), BalanceRefusal::Short(new)) => {
-                        Some(BalanceRefusal::Short(old.min(new)))
-                    }
-                    (old, new) => old.max(Some(new)),
-                };
-                Self { refusal, ..self }
+                let refusal = Some(self.refusal.map_or(reason, |earlier| earlier.min(reason)));
+                Self { refusal, refused_ms: self.refused_ms.max(entry.at_ms), ..self }
             }
             BalanceChange::Open(_)
             | BalanceChange::Block
@@ -297,7 +294,7 @@ pub struct Balance {
 impl Balance {
     /// Applies an entry. `totals` are those of its draw before the entry.
     pub fn apply(&mut self, entry: &BalanceEntry, totals: DrawTotals) {
-        self.used = self.used.saturating_add(totals.after(entry.change).kept()).saturating_sub(totals.kept());
+        self.used = self.used.saturating_add(totals.after(entry).kept()).saturating_sub(totals.kept());
         match entry.change {
             BalanceChange::Open(card) => {
                 let issue = (entry.at_ms, card);
@@ -391,6 +388,9 @@ pub enum BalanceRefusal {
     /// The change is written, but two catalogs have given the same money away.
     #[error("This gift card is overdrawn")]
     Overdrawn,
+    /// The card could pay now, but this may be an attempt that the till has given up. The number is the seconds to wait.
+    #[error("This payment was refused a moment ago. Send it again in {0} s")]
+    TooSoon(u16),
 }
 
 impl From<BalanceRefusal> for Problem {
@@ -399,6 +399,11 @@ impl From<BalanceRefusal> for Problem {
         match refusal {
             BalanceRefusal::OtherAmount => Self::definite(422, ProblemKind::KeyReused, detail).at("Idempotency-Key"),
             BalanceRefusal::UsedUp => Self::definite(409, ProblemKind::CodeRefused, detail).at("discount_code"),
+            // Not definite: another attempt may be on its way, so the till has to go on until it is accepted or refused.
+            BalanceRefusal::TooSoon(seconds) => Self {
+                after_s: NonZeroU16::new(seconds),
+                ..Self::uncertain(503, ProblemKind::BalancesUnavailable, detail)
+            },
             BalanceRefusal::Unknown
             | BalanceRefusal::Blocked
             | BalanceRefusal::Expired

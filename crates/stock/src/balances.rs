@@ -2,8 +2,8 @@
 //!
 //! Unlike a unit of stock, a balance has no owner. A catalog that changes one works in three steps:
 //!
-//! 1. It writes what [`Balances::decide`] allows. It also writes that it refuses an order, or a payment at the counter that a
-//!    refund could make possible. That makes the refusal final.
+//! 1. It writes what [`Balances::decide`] allows. It also writes that it refuses an order or a payment at the counter, because an
+//!    earlier attempt may still be on its way.
 //! 2. It waits until every catalog has stored the entry, and then reads their journals.
 //! 3. It answers with [`Balances::confirm`].
 //!
@@ -18,6 +18,12 @@ use domain::sale::SaleRef;
 use domain::{Fulfilment, FulfilmentStep, OperatorName};
 use journal::ActorId;
 use std::collections::BTreeMap;
+
+/// How long a refused payment at the counter takes nothing, although the card could pay again.
+///
+/// A till uses one key for a receipt, so a new attempt looks like one that was held up. Both are told to come back after this time,
+/// and only a till that still waits for the answer does.
+const COUNTER_PAUSE_MS: u64 = 60_000;
 
 /// The stored state of some balances and draws. One that is not loaded counts as new.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -48,7 +54,7 @@ impl Balances {
         let totals = self.totals(entry.balance, entry.change);
         self.balances.entry(entry.balance).or_default().apply(entry, totals);
         if let Some(draw) = entry.change.draw() {
-            self.draws.insert((entry.balance, draw), totals.after(entry.change));
+            self.draws.insert((entry.balance, draw), totals.after(entry));
         }
     }
 
@@ -67,25 +73,23 @@ impl Balances {
             // A card keeps its first value, so an import that is repeated after some spending refills nothing.
             BalanceChange::Open(_) => balance.card().is_none(),
             // `confirm` reports the refusal, once every catalog has stored it.
-            BalanceChange::Take { total, purpose, .. } if is_refused(totals, total, purpose) => false,
-            BalanceChange::Refuse { .. } => totals.after(change) != totals,
+            BalanceChange::Take { purpose: Purpose::Order(_), .. } if totals.refusal.is_some() => false,
+            BalanceChange::Refuse { .. } | BalanceChange::Reveal => true,
             BalanceChange::Take { draw, total, purpose, max_uses } => {
                 let missing = missing_amount(totals, total, purpose)?;
-                if missing > 0
-                    && let Err(reason) = check_enough(&balance, missing, (purpose, max_uses), now_ms)
-                {
-                    return match (purpose, reason) {
-                        // A refund may refill or revive the card at any moment, while a repetition of the request is still on its way.
-                        (Purpose::Order(_), _)
-                        | (Purpose::Counter, BalanceRefusal::Short(_) | BalanceRefusal::Expired) => {
-                            self.decide(id, BalanceChange::Refuse { draw, reason }, by, now_ms)
-                        }
-                        _ => Err(reason),
-                    };
+                if missing == 0 {
+                    return Ok(None);
                 }
-                missing > 0
+                if let Err(reason) = check_enough(&balance, missing, (purpose, max_uses), now_ms) {
+                    // The card may be refunded or unblocked at any moment.
+                    if matches!(purpose, Purpose::Order(_) | Purpose::Counter) {
+                        return self.decide(id, BalanceChange::Refuse { draw, reason }, by, now_ms);
+                    }
+                    return Err(reason);
+                }
+                check_pause(totals, total, now_ms)?;
+                true
             }
-            BalanceChange::Reveal => true,
             BalanceChange::Return { total, .. } => totals.returned < total,
             BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
                 balance.card().ok_or(BalanceRefusal::Unknown)?;
@@ -103,9 +107,13 @@ impl Balances {
     pub fn confirm(&self, id: BalanceId, change: BalanceChange) -> Result<Balance, BalanceRefusal> {
         let balance = self.balance(id);
         let totals = self.totals(id, change);
-        if let (BalanceChange::Take { total, .. }, Some(reason)) = (change, totals.refusal)
+        if let (BalanceChange::Take { total, purpose, .. }, Some(reason)) = (change, totals.refusal)
             && totals.taken < total
         {
+            // A till can be refused again for another reason, and needs the current one.
+            if purpose == Purpose::Counter {
+                check_enough(&balance, total, (purpose, None), totals.refused_ms)?;
+            }
             return Err(reason);
         }
         match change {
@@ -128,11 +136,13 @@ impl Balances {
     }
 }
 
-/// Whether an earlier refusal stops a request to take this total. A till may still ask for what was left, under the same key.
-const fn is_refused(totals: DrawTotals, total: u64, purpose: Purpose) -> bool {
-    match (purpose, totals.refusal) {
-        (Purpose::Counter, Some(BalanceRefusal::Short(cents))) => totals.taken == 0 && cents < total,
-        (_, refusal) => refusal.is_some(),
+/// Fails during [`COUNTER_PAUSE_MS`]. An amount that none of the key's refusals would have stopped need not wait.
+fn check_pause(totals: DrawTotals, total: u64, now_ms: u64) -> Result<(), BalanceRefusal> {
+    let seconds = (totals.refused_ms + COUNTER_PAUSE_MS).saturating_sub(now_ms).div_ceil(1000);
+    match totals.refusal {
+        Some(BalanceRefusal::Short(cents)) if total <= cents => Ok(()),
+        Some(_) if seconds > 0 => Err(BalanceRefusal::TooSoon(seconds.try_into().unwrap_or(u16::MAX))),
+        _ => Ok(()),
     }
 }
 

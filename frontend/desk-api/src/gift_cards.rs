@@ -19,7 +19,7 @@ use serve::clock;
 use serve::endpoint::{Endpoint, at};
 use serve::input::Json;
 use shop::Shop;
-use shop::gift_cards::NewCard;
+use shop::gift_cards::{CounterError, NewCard};
 use utoipa::ToSchema;
 use uuid::Uuid;
 use web::bearer::ManagerToken;
@@ -213,8 +213,16 @@ async fn spend(
 ) -> ApiResult {
     let (cents, key) = (cents(&shop, "amount_cents", payment.amount_cents)?, key(&request, &by)?);
     let id = load(&shop, &id).await?.id;
-    let draw = shop.gift_cards.take(id, cents, Purpose::Counter, &key, &by).await.map_err(Problem::from)?;
+    let draw = shop.gift_cards.take(id, cents, Purpose::Counter, &key, &by).await.map_err(payment_problem)?;
     Ok(respond(&DeskGiftCard { payment: Some(draw.0.to_string()), ..changed(&shop, id).await? }, false))
+}
+
+/// A payment that finds its card overdrawn stays taken until staff follow the alarm. The shop can't put it back by itself, because
+/// another attempt with its key may have been accepted.
+fn payment_problem(error: CounterError) -> Problem {
+    let is_taken = matches!(error, CounterError::Refused(BalanceRefusal::Overdrawn));
+    let problem = Problem::from(error);
+    Problem { definite: problem.definite && !is_taken, ..problem }
 }
 
 async fn refund(
@@ -284,8 +292,10 @@ fn describe_check() -> Described {
 
 fn describe_spend() -> Described {
     let description = "Takes the whole amount or nothing, once for each key. After a timeout or a 503, repeat the request until \
-        it is accepted or refused, because an earlier attempt may have taken the money. If the card has too little or has expired, a \
-        later refund does not change the answer for that key.";
+        it is accepted or refused, because an earlier attempt may have taken the money. If a refused payment becomes possible, as after \
+        a refund, its key gets a 503 with `after_s` until a minute after the refusal. That stops attempts which were held up for less \
+        than this. A 409 that is not `definite` means that the amount is taken, but the card is overdrawn. Unless this key was \
+        accepted before, don't accept the payment, and refund it at the desk.";
     let card = DeskGiftCard { balance_cents: 1625, payment: Some(EXAMPLE_ID.to_string()), ..example() };
     describe_change("deskSpendGiftCard", "Take a payment from a gift card", description, &card)
         .takes([required_key("The number of the receipt.", "receipt-816")])
@@ -309,4 +319,19 @@ fn describe_block() -> Described {
     let card = DeskGiftCard { state: "blocked", ..example() };
     describe_change("deskBlockGiftCard", "Block or unblock a gift card", "A blocked card keeps its balance.", &card)
         .takes_body(json_body_of::<GiftCardBlock>(&json!({"blocked": true}), "The new state."))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_till_is_told_that_nothing_was_taken_only_if_that_is_certain() {
+        let refusals = [BalanceRefusal::Blocked, BalanceRefusal::Overdrawn, BalanceRefusal::TooSoon(60)];
+        let answers = refusals.map(|refusal| payment_problem(refusal.into()));
+        assert_eq!(
+            answers.map(|problem| (problem.status, problem.definite)),
+            [(409, true), (409, false), (503, false)]
+        );
+    }
 }

@@ -54,10 +54,10 @@ pub(crate) fn balances(
 pub(crate) fn touched(from: &dyn Data, changes: &[(BalanceId, BalanceChange)]) -> sql::Result<Balances> {
     let mut touched = Balances { balances: balances(from, changes.iter().map(|(id, _)| *id))?, draws: BTreeMap::new() };
     let draws: BTreeSet<String> = changes.iter().filter_map(|(_, change)| Some(change.draw()?.0.to_string())).collect();
-    for (_, BalanceEntry { balance, change, .. }) in of_each(from, OF_DRAW, &Vec::from_iter(draws), entry)? {
-        if let Some(draw) = change.draw() {
-            let totals = touched.draws.entry((balance, draw)).or_default();
-            *totals = totals.after(change);
+    for (_, entry) in of_each(from, OF_DRAW, &Vec::from_iter(draws), entry)? {
+        if let Some(draw) = entry.change.draw() {
+            let totals = touched.draws.entry((entry.balance, draw)).or_default();
+            *totals = totals.after(&entry);
         }
     }
     Ok(touched)

@@ -52,7 +52,7 @@ impl CardHistory {
             let before = balance;
             let totals = draws.entry(entry.change.draw()).or_default();
             balance.apply(entry, *totals);
-            *totals = totals.after(entry.change);
+            *totals = totals.after(entry);
             if balance != before || entry.change == BalanceChange::Reveal {
                 movements.push(Movement { entry, cents: value(&balance) - value(&before), balance });
             }
@@ -62,10 +62,9 @@ impl CardHistory {
 
     /// The totals of a draw; zero unless it is a payment at the counter.
     pub fn counter_payment(&self, draw: DrawId) -> DrawTotals {
-        let changes = self.entries.iter().map(|entry| entry.change);
         let is_by_hand =
-            |change: &BalanceChange| matches!(change.purpose(), Some(Purpose::Counter | Purpose::LostInRestore));
-        let own = changes.filter(|change| change.draw() == Some(draw)).filter(is_by_hand);
+            |entry: &&BalanceEntry| matches!(entry.change.purpose(), Some(Purpose::Counter | Purpose::LostInRestore));
+        let own = self.entries.iter().filter(|entry| entry.change.draw() == Some(draw)).filter(is_by_hand);
         own.fold(DrawTotals::default(), DrawTotals::after)
     }
 

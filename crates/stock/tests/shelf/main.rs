@@ -1,6 +1,7 @@
 //! Tests of the shelf through its public API: the decisions of a batch, and the invariants after any sequence of entries.
 
 mod causes;
+mod counter;
 mod extremes;
 mod fulfil;
 mod invariants;

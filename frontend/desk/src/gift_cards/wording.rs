@@ -88,7 +88,9 @@ impl FormRefusal {
             CounterError::Refused(BalanceRefusal::Blocked) => words.is_blocked().into(),
             CounterError::Refused(BalanceRefusal::Expired) => words.has_expired().into(),
             CounterError::Refused(BalanceRefusal::Short(cents)) => words.short(desk.money(cents)),
-            CounterError::Refused(BalanceRefusal::Returned | BalanceRefusal::OtherAmount) => words.old_form().into(),
+            CounterError::Refused(
+                BalanceRefusal::Returned | BalanceRefusal::OtherAmount | BalanceRefusal::TooSoon(_),
+            ) => words.old_form().into(),
             CounterError::Refused(BalanceRefusal::Overdrawn | BalanceRefusal::UsedUp) => words.is_overdrawn().into(),
         };
         Self { status: StatusCode::CONFLICT, text, keeps_key: false }
