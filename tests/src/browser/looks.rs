@@ -13,6 +13,15 @@ const SET_SIZE: &str = "
 /// The end of Firefox's message about a connection that was closed because the page was left.
 const INTERRUPTED: &str = "was interrupted while the page was loading.";
 
+/// What precedes the address in Firefox's message about an event stream that did not open.
+const NOT_OPENED: &str = "establish a connection to the server at ";
+
+/// Returns whether an address answers with an event stream.
+const IS_STREAM: &str = "
+    const answer = await fetch(arguments[0]).catch(() => undefined);
+    await answer?.body?.cancel();
+    return answer?.status === 200 && answer.headers.get('content-type').startsWith('text/event-stream');";
+
 /// Returns and clears the errors of pages in Firefox's console.
 const ERRORS: &str = "
     const { warningFlag, infoFlag } = Ci.nsIScriptError;
@@ -91,14 +100,25 @@ impl Browser<'_> {
                 entries.filter(|entry| entry["level"] == "SEVERE").map(|entry| entry["message"].clone()).collect()
             }
             Engine::Firefox => {
-                let texts = self.within(ERRORS, json!([])).await;
-                let texts = texts.as_array().expect("a list").iter();
-                // Firefox reports an event stream as interrupted if its page is left.
-                let has_left = |text: &Value| text.as_str().is_some_and(|text| text.ends_with(INTERRUPTED));
-                texts.filter(|text| !has_left(text)).cloned().collect()
+                let mut texts = Vec::new();
+                for text in self.within(ERRORS, json!([])).await.as_array().expect("a list") {
+                    if !self.is_about_leaving(text.as_str().unwrap_or_default()).await {
+                        texts.push(text.clone());
+                    }
+                }
+                texts
             }
         };
         texts.iter().map(|text| text.as_str().unwrap_or_default().to_owned()).collect()
+    }
+
+    /// Whether Firefox only reports that a page with an event stream was left. If the stream was not yet open, the words are those
+    /// for a broken one, so its address is tried.
+    async fn is_about_leaving(&self, error: &str) -> bool {
+        match error.split_once(NOT_OPENED) {
+            Some((_, url)) => self.runs(IS_STREAM, &[json!(url.trim_end_matches('.'))]).await == true,
+            None => error.ends_with(INTERRUPTED),
+        }
     }
 
     /// Moves the focus back to the page. In Firefox, it can move to the browser's toolbars.

@@ -47,6 +47,18 @@ async fn what_is_wrong_on_purpose_is_an_error_in_the_console(engine: Engine) {
     };
     is_reported("setTimeout(() => { throw new Error('on purpose'); })", "on purpose").await;
     is_reported("document.body.setAttribute('style', 'color: red')", "style").await;
+
+    // Leaving a page ends its requests in this way. A stream that was about to open is not broken.
+    browser.runs("window.stream = new EventSource('/books/1/events'); stop()", &[]).await;
+    is_reported("setTimeout(() => { throw new Error('afterwards'); }, 200)", "afterwards").await;
+
+    // Firefox may report this one twice.
+    browser.runs("window.stream = new EventSource('/nowhere')", &[]).await;
+    wait_until(Duration::from_secs(10), "a broken stream is in the console", async || {
+        let errors = browser.errors().await;
+        errors.iter().any(|error| error.contains("/nowhere")).then_some(()).ok_or_else(|| format!("{errors:?}"))
+    })
+    .await;
 }
 
 /// Waits until the console has exactly one message, which contains `what`.
