@@ -149,7 +149,8 @@ impl Shop {
                 Before::Unsupervised => self.launch(&member.name, true)?,
                 Before::Restarting => {
                     if let Some(supervisor) = self.run_dir.supervisor(&member.name) {
-                        send_signal(supervisor, Signal::USR1);
+                        // Unlike most signals, this one does not end a supervisor that has only just started.
+                        send_signal(supervisor, Signal::CONT);
                     }
                 }
                 Before::Stopped => {

@@ -147,7 +147,10 @@ impl Shop {
         let mut command = self.program.command();
         command.arg(if supervised { SUPERVISE } else { ALONE }).arg(name.as_str());
         self.configure(&mut command).stdin(Stdio::null()).stdout(log.try_clone().map_err(failed)?).stderr(log);
-        command.spawn().map_err(failed_at(self.program.path()))?;
+        let pid = command.spawn().map_err(failed_at(self.program.path()))?.id();
+        // The process writes its id too, and reports a failure. But if this command is interrupted before that, the next one would
+        // start the replica a second time, or not stop it.
+        drop(if supervised { self.run_dir.write_supervisor(name, pid) } else { self.run_dir.write_replica(name, pid) });
         Ok(())
     }
 

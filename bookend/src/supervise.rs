@@ -1,6 +1,6 @@
 //! A replica's supervisor: a process that starts the replica, and restarts it when it ends.
 //!
-//! Its output is the replica's log. SIGTERM stops both; SIGUSR1 ends a delay before a restart. A replica that ends with
+//! Its output is the replica's log. SIGTERM stops both; SIGCONT ends a delay before a restart. A replica that ends with
 //! status 2 is not restarted: its configuration has to be changed first. No full disk ends a supervisor.
 
 use crate::shop::{Shop, failed, failed_at};
@@ -33,7 +33,7 @@ pub(crate) fn run_alone(shop: &Shop, name: &ReplicaName) -> Result<(), Fatal> {
 pub(crate) async fn supervise(shop: &Shop, name: &ReplicaName) -> Result<(), Fatal> {
     detach();
     let mut terminate = signal(SignalKind::terminate()).map_err(failed)?;
-    let mut wake = signal(SignalKind::user_defined1()).map_err(failed)?;
+    let mut wake = signal(SignalKind::from_raw(Signal::CONT.as_raw())).map_err(failed)?;
     shop.run_dir.write_supervisor(name, std::process::id()).map_err(failed)?;
     let supervision = async {
         Ok::<_, Fatal>(

@@ -164,7 +164,8 @@ fn write_whole(path: &Path, text: &str) -> io::Result<()> {
         return Ok(());
     }
     let mut new = path.as_os_str().to_owned();
-    new.push(".new");
+    // A launcher and the process that it has started write the same file.
+    new.push(format!(".{}.new", std::process::id()));
     let as_link = |error| fs::remove_file(&new).and_then(|()| symlink(text, &new)).or(Err(error));
     // A killed process may have left a link.
     drop(fs::remove_file(&new));
