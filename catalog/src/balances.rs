@@ -7,7 +7,9 @@
 use crate::peers::Peers;
 use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::{OrderId, Problem, ProblemKind, timeouts};
+use serve::clock;
 use std::time::Duration;
+use stock::BalanceWrite;
 use stock::command::Command;
 use tokio::time::{sleep, timeout};
 use wire::balance::BalanceStates;
@@ -15,14 +17,13 @@ use wire::balance::BalanceStates;
 /// Pause before the peers are asked again for an entry that a third catalog has to send them.
 const PAUSE: Duration = Duration::from_millis(20);
 
+type Answer = Result<ConfirmedChange, BalanceRefusal>;
+
 /// Makes changes, and answers when every catalog has stored them.
 ///
 /// # Errors
 /// 421 if another catalog decides, and 503 if one does not answer. If the error is uncertain, the changes may have been made.
-pub(crate) async fn change(
-    peers: &Peers,
-    request: BalanceRequest,
-) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
+pub(crate) async fn change(peers: &Peers, request: BalanceRequest) -> Result<Vec<Answer>, Problem> {
     let first = peers.fleet.members().iter().map(|peer| &peer.name).fold(&peers.me.name, Ord::min).as_str();
     peers.load_names().await?;
     if !peers.acts_for(first) {
@@ -34,21 +35,41 @@ pub(crate) async fn change(
     if let Some(order) = request.cancelled_order {
         check_cancellation(peers, order).await?;
     }
-    let changes = request.changes.clone();
+    let mut outcomes = write_and_confirm(peers, first, &request).await?;
+    for Outcome { id, write, answer } in &mut outcomes {
+        if let Some(change) = write.zip(answer.err()).and_then(|(write, refusal)| write.withdrawal(refusal)) {
+            let withdrawal = BalanceRequest::new(vec![(*id, change)], request.by.clone());
+            let outcome = write_and_confirm(peers, first, &withdrawal).await.map_err(unconfirmed)?.pop();
+            *answer = outcome.map_or(*answer, |outcome| outcome.answer);
+        }
+    }
+    Ok(outcomes.into_iter().map(|outcome| outcome.answer).collect())
+}
+
+struct Outcome {
+    id: BalanceId,
+    write: Option<BalanceWrite>,
+    answer: Answer,
+}
+
+async fn write_and_confirm(peers: &Peers, first: &str, request: &BalanceRequest) -> Result<Vec<Outcome>, Problem> {
     let duty = peers.begin_duty(first).await?;
-    let decisions = peers.replica.execute(Command::ChangeBalances(request)).await?.balances();
+    let decisions = peers.replica.execute(Command::ChangeBalances(request.clone())).await?.balances();
     drop(duty);
-    let unconfirmed = |problem: Problem| Problem::uncertain(503, ProblemKind::BalancesUnavailable, problem.detail);
     // Also after a repetition, because the first request may have given up at this point.
     if decisions.iter().any(Result::is_ok) {
         spread_journals(peers).await.map_err(unconfirmed)?;
     }
-    let balances = peers.store.touched_balances(changes.clone()).await.map_err(|error| unconfirmed(error.into()))?;
-    let confirm = |((id, change), decision): (_, Result<bool, _>)| {
-        let is_new = decision?;
-        Ok(ConfirmedChange { balance: balances.confirm(id, change)?, is_new })
+    let touched = peers.store.touched_balances(request.changes.clone()).await;
+    let balances = touched.map_err(|error| unconfirmed(error.into()))?;
+    let confirm = |(&(id, change), decision): (_, Result<Option<_>, _>)| {
+        let answer = decision.and_then(|write| {
+            let balance = balances.confirm(id, change, write, clock::now_ms())?;
+            Ok(ConfirmedChange { balance, is_new: write.is_some() })
+        });
+        Outcome { id, write: decision.ok().flatten(), answer }
     };
-    Ok(changes.into_iter().zip(decisions).map(confirm).collect())
+    Ok(request.changes.iter().zip(decisions).map(confirm).collect())
 }
 
 pub(crate) async fn read(peers: &Peers, ids: Vec<BalanceId>) -> Result<BalanceStates, Problem> {
@@ -98,6 +119,10 @@ async fn spread_journals(peers: &Peers) -> Result<(), Problem> {
         .await
         .map_err(|_| unavailable("a catalog has not stored the latest changes"))??;
     read_all_journals(peers).await
+}
+
+fn unconfirmed(problem: Problem) -> Problem {
+    Problem::uncertain(503, ProblemKind::BalancesUnavailable, problem.detail)
 }
 
 fn unavailable(reason: &str) -> Problem {

@@ -44,6 +44,12 @@ impl GiftCard {
         post(shop, &format!("/gift-cards/{}/payments", self.id), key, &json!({"amount_cents": cents})).await
     }
 
+    /// Like [`Self::spend`], for a till that never uses a refused key again.
+    pub async fn spend_once(&self, shop: &Cluster, key: &str, cents: u64) -> Answer {
+        let body = json!({"amount_cents": cents, "final_refusal": true});
+        post(shop, &format!("/gift-cards/{}/payments", self.id), key, &body).await
+    }
+
     /// Puts a payment at the till back on the card.
     pub async fn refund(&self, shop: &Cluster, payment: &str, cents: u64) -> Answer {
         post(shop, &format!("/gift-cards/{}/refunds", self.id), "-", &json!({"payment": payment, "total_cents": cents}))

@@ -182,7 +182,8 @@ pub enum BalanceChange {
         total: u64,
         purpose: Purpose,
     },
-    /// Records that a draw was refused, so that a repetition that is still on its way takes nothing.
+    /// Records that a draw was refused, so that a repetition that is still on its way takes nothing. At the counter,
+    /// [`BalanceRefusal::TooSoon`] starts a pause instead, and [`BalanceRefusal::Collision`] withdraws a claim.
     Refuse {
         draw: DrawId,
         reason: BalanceRefusal,
@@ -244,24 +245,43 @@ impl BalanceEntry {
 pub struct DrawTotals {
     pub taken: u64,
     pub returned: u64,
+    /// The number of [`BalanceChange::Take`] entries. At the counter, each attempt writes its own.
+    pub claims: u32,
+    /// How many of those attempts have withdrawn their claim, with [`BalanceRefusal::Collision`].
+    pub withdrawals: u32,
     /// Why the draw was refused. Of several reasons, this is the one that allows the least.
     pub refusal: Option<BalanceRefusal>,
     /// The time of the latest refusal, in Unix milliseconds.
     pub refused_ms: u64,
+    /// When its latest pause began, in Unix milliseconds: see [`BalanceRefusal::TooSoon`].
+    pub paused_ms: u64,
 }
 
 impl DrawTotals {
     /// What the draw keeps. It is never below zero, so a return can't create money.
     pub const fn kept(self) -> u64 {
-        self.taken.saturating_sub(self.returned)
+        if self.is_withdrawn() { 0 } else { self.taken.saturating_sub(self.returned) }
+    }
+
+    /// Whether every attempt at a payment has withdrawn its claim.
+    pub const fn is_withdrawn(self) -> bool {
+        self.withdrawals > 0 && self.withdrawals >= self.claims
     }
 
     /// Returns the totals after an entry of this draw.
     #[must_use]
     pub fn after(self, entry: &BalanceEntry) -> Self {
         match entry.change {
-            BalanceChange::Take { total, .. } => Self { taken: self.taken.max(total), ..self },
+            BalanceChange::Take { total, .. } => {
+                Self { taken: self.taken.max(total), claims: self.claims.saturating_add(1), ..self }
+            }
             BalanceChange::Return { total, .. } => Self { returned: self.returned.max(total), ..self },
+            BalanceChange::Refuse { reason: BalanceRefusal::Collision, .. } => {
+                Self { withdrawals: self.withdrawals.saturating_add(1), ..self }
+            }
+            BalanceChange::Refuse { reason: BalanceRefusal::TooSoon(_), .. } => {
+                Self { paused_ms: self.paused_ms.max(entry.at_ms), ..self }
+            }
             BalanceChange::Refuse { reason, .. } => {
                 let refusal = Some(self.refusal.map_or(reason, |earlier| earlier.min(reason)));
                 Self { refusal, refused_ms: self.refused_ms.max(entry.at_ms), ..self }
@@ -347,7 +367,7 @@ impl Balance {
     }
 }
 
-/// A request to a catalog. A repetition changes nothing.
+/// A request to a catalog. A repetition moves no money.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BalanceRequest {
@@ -357,6 +377,16 @@ pub struct BalanceRequest {
     /// The order whose cancellation is the reason. The request fails while a second sale of that order could still be shipped.
     #[serde(default)]
     pub cancelled_order: Option<OrderId>,
+    /// Only for a till that may use a refused key again: the payment's [`DrawTotals::paused_ms`], as it was when the till's request
+    /// reached the frontend.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub known_pause_ms: Option<u64>,
+}
+
+impl BalanceRequest {
+    pub const fn new(changes: Vec<(BalanceId, BalanceChange)>, by: OperatorName) -> Self {
+        Self { changes, by, cancelled_order: None, known_pause_ms: None }
+    }
 }
 
 /// A change that every catalog has stored.
@@ -368,6 +398,8 @@ pub struct ConfirmedChange {
 }
 
 /// Why a balance does not take a change. The texts are those of the API.
+///
+/// The sequence matters to [`DrawTotals::refusal`]: the reasons that stop every amount come before [`Self::Short`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum BalanceRefusal {
@@ -388,9 +420,14 @@ pub enum BalanceRefusal {
     /// The change is written, but two catalogs have given the same money away.
     #[error("This gift card is overdrawn")]
     Overdrawn,
+    /// Two catalogs have given the same money away, and an attempt at this payment has withdrawn its claim.
+    #[error("This gift card was used elsewhere at the same moment, so nothing was taken. Use a new key to try again")]
+    Collision,
     /// The card could pay now, but this may be an attempt that the till has given up. The number is the seconds to wait.
-    #[error("This payment was refused a moment ago. Send it again in {0} s")]
+    #[error("This payment was refused before, but the card can pay now. Send it again in {0} s")]
     TooSoon(u16),
+    #[error("Another request with this key has taken the payment. Send this one again")]
+    Overtaken,
 }
 
 impl From<BalanceRefusal> for Problem {
@@ -404,11 +441,13 @@ impl From<BalanceRefusal> for Problem {
                 after_s: NonZeroU16::new(seconds),
                 ..Self::uncertain(503, ProblemKind::BalancesUnavailable, detail)
             },
+            BalanceRefusal::Overtaken => Self::uncertain(503, ProblemKind::BalancesUnavailable, detail),
             BalanceRefusal::Unknown
             | BalanceRefusal::Blocked
             | BalanceRefusal::Expired
             | BalanceRefusal::Short(_)
             | BalanceRefusal::Returned
+            | BalanceRefusal::Collision
             | BalanceRefusal::Overdrawn => Self::definite(409, ProblemKind::GiftCardRefused, detail),
         }
     }

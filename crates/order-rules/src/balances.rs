@@ -247,7 +247,7 @@ pub fn take_request(order: &Order, draw: Draw) -> BalanceRequest {
     let change = BalanceChange::Take { draw: draw.key.id(order.id), total: draw.amount(), purpose, max_uses };
     let request = order.events.iter().find(|event| event.kind == BalanceEvent::Requested(draw).into());
     let by = request.map(|event| event.by.clone()).unwrap_or_default();
-    BalanceRequest { changes: vec![(draw.key.balance, change)], by, cancelled_order: None }
+    BalanceRequest::new(vec![(draw.key.balance, change)], by)
 }
 
 pub const fn take_event(draw: Draw, refusal: Option<BalanceRefusal>) -> BalanceEvent {
@@ -260,7 +260,7 @@ pub const fn take_event(draw: Draw, refusal: Option<BalanceRefusal>) -> BalanceE
 pub fn return_request(order: &Order, key: DrawKey, total: u64) -> BalanceRequest {
     let change = BalanceChange::Return { draw: key.id(order.id), total, purpose: Purpose::Order(order.number) };
     let cancelled_order = (order.fulfilment() == Fulfilment::Cancelled).then_some(order.id);
-    BalanceRequest { changes: vec![(key.balance, change)], by: OperatorName::default(), cancelled_order }
+    BalanceRequest { cancelled_order, ..BalanceRequest::new(vec![(key.balance, change)], OperatorName::default()) }
 }
 
 /// Whether the order can't go on, because a card or a code of its checkout is not confirmed.

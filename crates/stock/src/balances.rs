@@ -10,20 +10,18 @@
 //! The first step is enough while one catalog decides and no disk fails. The wait keeps a lost disk from bringing spent money back.
 //! The last step matters if two catalogs both believe that they decide: at least one of them then sees the other's entry.
 
+mod counter;
+
 use crate::KnownSale;
+use counter::Payment;
 use domain::balance::BlockReason;
 use domain::balance::{Balance, BalanceChange, BalanceEntry, BalanceId, BalanceRefusal, DrawId, DrawTotals, Purpose};
 use domain::fulfilment::reached;
+use domain::range::LAST_MS;
 use domain::sale::SaleRef;
 use domain::{Fulfilment, FulfilmentStep, OperatorName};
 use journal::ActorId;
 use std::collections::BTreeMap;
-
-/// How long a refused payment at the counter takes nothing, although the card could pay again.
-///
-/// A till uses one key for a receipt, so a new attempt looks like one that was held up. Both are told to come back after this time,
-/// and only a till that still waits for the answer does.
-const COUNTER_PAUSE_MS: u64 = 60_000;
 
 /// The stored state of some balances and draws. One that is not loaded counts as new.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -38,6 +36,14 @@ pub struct BalanceRow {
     pub balance: BalanceId,
     pub draw: Option<DrawId>,
     pub at: SaleRef,
+}
+
+/// What a request has written, for [`Balances::confirm`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct BalanceWrite {
+    change: BalanceChange,
+    /// The totals of its draw before it.
+    earlier: DrawTotals,
 }
 
 impl Balances {
@@ -58,37 +64,51 @@ impl Balances {
         }
     }
 
-    /// Returns the entry that makes a change; `None` if it has been made before. Apply it before deciding another one.
+    /// Describes an entry that is about to be applied.
+    pub fn describe_write(&self, entry: &BalanceEntry) -> BalanceWrite {
+        BalanceWrite { change: entry.change, earlier: self.totals(entry.balance, entry.change) }
+    }
+
+    /// Returns the entry that a change needs, if it needs one. Apply it before deciding another one.
     pub fn decide(
         &self,
         id: BalanceId,
         change: BalanceChange,
+        known_pause_ms: Option<u64>,
         by: &OperatorName,
         now_ms: u64,
     ) -> Result<Option<BalanceEntry>, BalanceRefusal> {
         let balance = self.balance(id);
         let totals = self.totals(id, change);
+        let entry = |change| {
+            let at_ms = match change {
+                // Refusals and pauses keep their sequence, whatever the clocks say.
+                BalanceChange::Refuse { .. } => now_ms.max(totals.refused_ms.max(totals.paused_ms) + 1).min(LAST_MS),
+                _ => now_ms,
+            };
+            BalanceEntry { balance: id, change, revision: 0, at_ms, by: by.clone() }
+        };
         let mut revision = 0;
         let is_new = match change {
             // A card keeps its first value, so an import that is repeated after some spending refills nothing.
             BalanceChange::Open(_) => balance.card().is_none(),
+            BalanceChange::Take { draw, total, purpose: Purpose::Counter, .. } => {
+                return Ok(Payment { balance, draw, totals, total }.decide(known_pause_ms, now_ms)?.map(entry));
+            }
             // `confirm` reports the refusal, once every catalog has stored it.
-            BalanceChange::Take { purpose: Purpose::Order(_), .. } if totals.refusal.is_some() => false,
+            BalanceChange::Take { .. } if totals.refusal.is_some() => false,
             BalanceChange::Refuse { .. } | BalanceChange::Reveal => true,
             BalanceChange::Take { draw, total, purpose, max_uses } => {
                 let missing = missing_amount(totals, total, purpose)?;
                 if missing == 0 {
                     return Ok(None);
                 }
-                if let Err(reason) = check_enough(&balance, missing, (purpose, max_uses), now_ms) {
+                match (check_enough(&balance, missing, (purpose, max_uses), now_ms), purpose) {
+                    (Ok(()), _) => true,
                     // The card may be refunded or unblocked at any moment.
-                    if matches!(purpose, Purpose::Order(_) | Purpose::Counter) {
-                        return self.decide(id, BalanceChange::Refuse { draw, reason }, by, now_ms);
-                    }
-                    return Err(reason);
+                    (Err(reason), Purpose::Order(_)) => return Ok(Some(entry(BalanceChange::Refuse { draw, reason }))),
+                    (Err(reason), _) => return Err(reason),
                 }
-                check_pause(totals, total, now_ms)?;
-                true
             }
             BalanceChange::Return { total, .. } => totals.returned < total,
             BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
@@ -100,20 +120,26 @@ impl Balances {
                 }
             }
         };
-        Ok(is_new.then(|| BalanceEntry { balance: id, change, revision, at_ms: now_ms, by: by.clone() }))
+        Ok(is_new.then(|| BalanceEntry { revision, ..entry(change) }))
     }
 
     /// Checks a change that [`Self::decide`] has accepted, after every catalog has stored it and all journals were read again.
-    pub fn confirm(&self, id: BalanceId, change: BalanceChange) -> Result<Balance, BalanceRefusal> {
+    pub fn confirm(
+        &self,
+        id: BalanceId,
+        change: BalanceChange,
+        write: Option<BalanceWrite>,
+        now_ms: u64,
+    ) -> Result<Balance, BalanceRefusal> {
         let balance = self.balance(id);
         let totals = self.totals(id, change);
-        if let (BalanceChange::Take { total, purpose, .. }, Some(reason)) = (change, totals.refusal)
+        if let BalanceChange::Take { draw, total, purpose: Purpose::Counter, .. } = change {
+            let before_claim = write.filter(|write| write.change == change).map(|write| write.earlier);
+            return Payment { balance, draw, totals, total }.confirm(before_claim, now_ms).map(|()| balance);
+        }
+        if let (BalanceChange::Take { total, .. }, Some(reason)) = (change, totals.refusal)
             && totals.taken < total
         {
-            // A till can be refused again for another reason, and needs the current one.
-            if purpose == Purpose::Counter {
-                check_enough(&balance, total, (purpose, None), totals.refused_ms)?;
-            }
             return Err(reason);
         }
         match change {
@@ -124,6 +150,9 @@ impl Balances {
                 Err(BalanceRefusal::UsedUp)
             }
             BalanceChange::Take { .. } if balance.is_overdrawn() => Err(BalanceRefusal::Overdrawn),
+            BalanceChange::Refuse { reason: BalanceRefusal::Collision, .. } => {
+                Err(counter::answer_after_withdrawal(&balance, totals))
+            }
             BalanceChange::Take { .. }
             | BalanceChange::Open(_)
             | BalanceChange::Return { .. }
@@ -133,16 +162,6 @@ impl Balances {
             | BalanceChange::Reveal
             | BalanceChange::Unblock => Ok(balance),
         }
-    }
-}
-
-/// Fails during [`COUNTER_PAUSE_MS`]. An amount that none of the key's refusals would have stopped need not wait.
-fn check_pause(totals: DrawTotals, total: u64, now_ms: u64) -> Result<(), BalanceRefusal> {
-    let seconds = (totals.refused_ms + COUNTER_PAUSE_MS).saturating_sub(now_ms).div_ceil(1000);
-    match totals.refusal {
-        Some(BalanceRefusal::Short(cents)) if total <= cents => Ok(()),
-        Some(_) if seconds > 0 => Err(BalanceRefusal::TooSoon(seconds.try_into().unwrap_or(u16::MAX))),
-        _ => Ok(()),
     }
 }
 

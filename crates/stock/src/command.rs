@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
-use crate::{AdjustError, AdvanceError, ConservationError, Fields, Text, TransferRequest};
+use crate::{AdjustError, AdvanceError, BalanceWrite, ConservationError, Fields, Text, TransferRequest};
 
 pub use domain::book_field::{MAX_DESCRIPTION, MAX_LANGUAGE, MAX_PUBLISHER, MAX_SHELF, MAX_SKU, MAX_TITLE, MAX_TOPIC};
 
@@ -238,8 +238,8 @@ pub enum Reply {
     Handover(bool),
     /// To [`Command::SkipNumbers`]: the number above which new orders begin.
     Skipped(OrderNumber),
-    /// To [`Command::ChangeBalances`]: whether each change has written an entry.
-    Balances(Vec<Result<bool, BalanceRefusal>>),
+    /// To [`Command::ChangeBalances`]: what was written for each change.
+    Balances(Vec<Result<Option<BalanceWrite>, BalanceRefusal>>),
 }
 
 /// Why this replica did not sell.
@@ -391,7 +391,7 @@ impl Reply {
     ///
     /// # Panics
     /// If it is the reply to another command.
-    pub fn balances(self) -> Vec<Result<bool, BalanceRefusal>> {
+    pub fn balances(self) -> Vec<Result<Option<BalanceWrite>, BalanceRefusal>> {
         match self {
             Self::Balances(reply) => reply,
             other => unreachable!("expected Reply::Balances, got {other:?}"),

@@ -116,6 +116,10 @@ pub(crate) struct GiftCardPayment {
     #[serde(deserialize_with = "whole")]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     amount_cents: u32,
+    /// `true` if your till never tries a refused payment again under the same key. Send it with every request of that key. However
+    /// long one of them is held up, it then takes nothing after a refusal.
+    #[serde(default)]
+    final_refusal: bool,
 }
 
 /// Money that goes back to a gift card.
@@ -212,17 +216,29 @@ async fn spend(
     Json(payment): Json<GiftCardPayment>,
 ) -> ApiResult {
     let (cents, key) = (cents(&shop, "amount_cents", payment.amount_cents)?, key(&request, &by)?);
-    let id = load(&shop, &id).await?.id;
-    let draw = shop.gift_cards.take(id, cents, Purpose::Counter, &key, &by).await.map_err(payment_problem)?;
-    Ok(respond(&DeskGiftCard { payment: Some(draw.0.to_string()), ..changed(&shop, id).await? }, false))
+    let card = load(&shop, &id).await?;
+    let draw = if payment.final_refusal {
+        shop.gift_cards.take(card.id, cents, Purpose::Counter, &key, &by).await
+    } else {
+        shop.gift_cards.take_or_retry(&card, cents, &key, &by).await
+    };
+    let draw = draw.map_err(|error| payment_problem(error, payment.final_refusal))?;
+    Ok(respond(&DeskGiftCard { payment: Some(draw.0.to_string()), ..changed(&shop, card.id).await? }, false))
 }
 
-/// A payment that finds its card overdrawn stays taken until staff follow the alarm. The shop can't put it back by itself, because
-/// another attempt with its key may have been accepted.
-fn payment_problem(error: CounterError) -> Problem {
-    let is_taken = matches!(error, CounterError::Refused(BalanceRefusal::Overdrawn));
-    let problem = Problem::from(error);
-    Problem { definite: problem.definite && !is_taken, ..problem }
+fn payment_problem(error: CounterError, is_refusal_final: bool) -> Problem {
+    match error {
+        CounterError::Refused(BalanceRefusal::TooSoon(_)) if is_refusal_final => {
+            let detail = "This payment was refused before. Use a new key to try again.";
+            Problem::definite(409, ProblemKind::GiftCardRefused, detail)
+        }
+        // The money is taken, and another attempt with this key may have been accepted.
+        CounterError::Refused(BalanceRefusal::Overdrawn) => {
+            let detail = "This gift card is overdrawn. At the desk, refund its payments that weren't accepted. Then send this request again.";
+            Problem::uncertain(503, ProblemKind::BalancesUnavailable, detail)
+        }
+        error => error.into(),
+    }
 }
 
 async fn refund(
@@ -292,14 +308,16 @@ fn describe_check() -> Described {
 
 fn describe_spend() -> Described {
     let description = "Takes the whole amount or nothing, once for each key. After a timeout or a 503, repeat the request until \
-        it is accepted or refused, because an earlier attempt may have taken the money. If a refused payment becomes possible, as after \
-        a refund, its key gets a 503 with `after_s` until a minute after the refusal. That stops attempts which were held up for less \
-        than this. A 409 that is not `definite` means that the amount is taken, but the card is overdrawn. Unless this key was \
-        accepted before, don't accept the payment, and refund it at the desk.";
+        it is accepted or refused, because an earlier attempt may have taken the money. New tills should send `final_refusal`, and use a \
+        new key to try a refused payment again, as after the card was unblocked. Without it, the old key works too, but gets a 503 with \
+        `after_s` for a minute first. The shop takes a later request as the sign that your till still waits.";
     let card = DeskGiftCard { balance_cents: 1625, payment: Some(EXAMPLE_ID.to_string()), ..example() };
     describe_change("deskSpendGiftCard", "Take a payment from a gift card", description, &card)
         .takes([required_key("The number of the receipt.", "receipt-816")])
-        .takes_body(json_body_of::<GiftCardPayment>(&json!({"amount_cents": 875}), "The payment."))
+        .takes_body(json_body_of::<GiftCardPayment>(
+            &json!({"amount_cents": 875, "final_refusal": true}),
+            "The payment.",
+        ))
         .refuses(&[(409, ProblemKind::GiftCardRefused, "This gift card has only 500 cents left.")])
 }
 
@@ -327,11 +345,12 @@ mod tests {
 
     #[test]
     fn a_till_is_told_that_nothing_was_taken_only_if_that_is_certain() {
-        let refusals = [BalanceRefusal::Blocked, BalanceRefusal::Overdrawn, BalanceRefusal::TooSoon(60)];
-        let answers = refusals.map(|refusal| payment_problem(refusal.into()));
-        assert_eq!(
-            answers.map(|problem| (problem.status, problem.definite)),
-            [(409, true), (409, false), (503, false)]
-        );
+        use BalanceRefusal::{Blocked, Collision, Overdrawn, TooSoon};
+        let answers = |is_refusal_final| {
+            let answer = |refusal: BalanceRefusal| payment_problem(refusal.into(), is_refusal_final);
+            [Blocked, Collision, Overdrawn, TooSoon(60)].map(answer).map(|problem| (problem.status, problem.definite))
+        };
+        assert_eq!(answers(false), [(409, true), (409, true), (503, false), (503, false)]);
+        assert_eq!(answers(true), [(409, true), (409, true), (503, false), (409, true)]);
     }
 }

@@ -1,12 +1,14 @@
 //! Gift cards and limited codes in races, while a catalog is down, and after one has lost its disk.
 
 use futures::future::join_all;
+use reqwest::Method;
 use serde_json::{Value, json};
+use std::fs;
 use tests::discounts::{FREE_PRICES, save_code};
 use tests::gift_cards::{GiftCard, order, order_body, send_order};
 use tests::service::{Service, TASK_TIMEOUT, files_with, until_status};
 use tests::trade::PlacedOrder;
-use tests::{Builder, Cluster, wait_until};
+use tests::{Answer, Builder, Cluster, ShiftedClock, wait_until};
 
 const STOCK: &str = "id,title,topic,price,units\n1,Emma,novels,20.00,500\n";
 const CHECKOUTS: usize = 32;
@@ -99,4 +101,53 @@ async fn cards_wait_for_every_catalog_and_survive_a_lost_disk() {
         assert!(!shop.log_of("frontend").contains(&code) && !shop.log_of("catalogB").contains(&code));
         assert!(!service.report("gift-cards.csv", 0).await.concat().contains(&code));
     }
+}
+
+#[tokio::test]
+async fn a_refused_payment_is_taken_only_for_a_till_that_still_waits() {
+    let clock = ShiftedClock::new(0).expect("a C compiler");
+    let service = Service::start_with_stock(Cluster::builder().clock(&clock), STOCK).await;
+    let shop = &service.shop;
+    let card = GiftCard::issue(shop, 1000).await;
+    let payment = card.spend(shop, "first", 900).await.string("/payment");
+    card.spend(shop, "reused", 300).await.is_problem(409, "gift-card-refused");
+    card.spend_once(shop, "final", 400).await.is_problem(409, "gift-card-refused");
+    card.refund(shop, &payment, 900).await.has_status(200);
+
+    clock.set(3600);
+    assert_eq!(card.spend(shop, "reused", 300).await.is_problem(503, "balances-unavailable").integer("/after_s"), 60);
+    card.spend_once(shop, "final", 400).await.is_problem(409, "gift-card-refused");
+    card.wait_for_balance(shop, 1000).await;
+
+    clock.set(3660);
+    card.spend_once(shop, "final", 400).await.is_problem(409, "gift-card-refused");
+    assert_eq!(card.spend(shop, "reused", 300).await.integer("/balance_cents"), 700);
+}
+
+#[tokio::test]
+async fn a_payment_that_overdraws_its_card_is_put_back() {
+    let service = Service::start_with_stock(Cluster::builder().catalogs(2).in_files(), STOCK).await;
+    let shop = &service.shop;
+    // Without catalogA in its list, catalogB believes that it decides too.
+    shop.kill("catalogB").await;
+    let env_cfg = fs::read_to_string(shop.files().env_cfg()).expect("env.cfg is there");
+    let others: Vec<&str> = env_cfg.lines().filter(|line| !line.starts_with("catalogA_")).collect();
+    fs::write(shop.files().env_cfg(), others.join("\n")).expect("env.cfg can be written");
+    shop.restart("catalogB").await;
+
+    wait_until(TASK_TIMEOUT, "two payments collide", async || {
+        let card = GiftCard::issue(shop, 1000).await;
+        let pay = async |catalog| {
+            let take = json!({"take": {"draw": uuid::Uuid::new_v4(), "total": 600, "purpose": "counter"}});
+            let request = shop.operator().as_replica(Method::POST, catalog, wire::paths::CHANGE_BALANCES);
+            let answer = Answer::to(request.json(&json!({"changes": [[card.id, take]], "by": "Till"}))).await;
+            answer.has_status(200).json()[0].clone()
+        };
+        let answers = join_all(["catalogA", "catalogB"].map(pay)).await;
+        let accepted = answers.iter().filter(|answer| answer.get("Ok").is_some()).count();
+        assert!(accepted <= 1, "{answers:?}");
+        card.wait_for_balance(shop, 1000 - 600 * accepted as u64).await;
+        if answers.contains(&json!({"Err": "collision"})) { Ok(()) } else { Err(format!("{answers:?}")) }
+    })
+    .await;
 }

@@ -168,7 +168,8 @@ impl CardHolders {
     async fn use_till(&self, url: &str, request: TillRequest) {
         let answer = match &request {
             TillRequest::Payment { card, key, cents } => {
-                self.post(url, &format!("/{card}/payments"), key, &json!({"amount_cents": cents})).await
+                let body = json!({"amount_cents": cents, "final_refusal": cents % 4 == 0});
+                self.post(url, &format!("/{card}/payments"), key, &body).await
             }
             TillRequest::Refund { card, payment, cents } => {
                 let body = json!({"payment": payment, "total_cents": cents});

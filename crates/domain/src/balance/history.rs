@@ -60,12 +60,19 @@ impl CardHistory {
         movements
     }
 
-    /// The totals of a draw; zero unless it is a payment at the counter.
-    pub fn counter_payment(&self, draw: DrawId) -> DrawTotals {
-        let is_by_hand =
-            |entry: &&BalanceEntry| matches!(entry.change.purpose(), Some(Purpose::Counter | Purpose::LostInRestore));
-        let own = self.entries.iter().filter(|entry| entry.change.draw() == Some(draw)).filter(is_by_hand);
+    pub fn totals(&self, draw: DrawId) -> DrawTotals {
+        let own = self.entries.iter().filter(|entry| entry.change.draw() == Some(draw));
         own.fold(DrawTotals::default(), DrawTotals::after)
+    }
+
+    /// The totals of a draw; zero unless it is a payment at the counter that can be refunded.
+    pub fn counter_payment(&self, draw: DrawId) -> DrawTotals {
+        let is_payment = |entry: &BalanceEntry| {
+            entry.change.draw() == Some(draw)
+                && matches!(entry.change.purpose(), Some(Purpose::Counter | Purpose::LostInRestore))
+        };
+        let totals = self.totals(draw);
+        if self.entries.iter().any(is_payment) && !totals.is_withdrawn() { totals } else { DrawTotals::default() }
     }
 
     /// Why the card is blocked; `None` if it is not.
@@ -137,13 +144,10 @@ impl CardHistory {
                 | BalanceChange::Take { purpose: Purpose::Revocation | Purpose::Replacement(_), .. } => {
                     figures.issued += cents;
                 }
-                BalanceChange::Take { .. } => figures.spent -= cents,
+                // A refusal moves money only if it withdraws a payment.
+                BalanceChange::Take { .. } | BalanceChange::Refuse { .. } => figures.spent -= cents,
                 BalanceChange::Return { .. } => figures.refunded += cents,
-                BalanceChange::Refuse { .. }
-                | BalanceChange::Block
-                | BalanceChange::BlockFor(_)
-                | BalanceChange::Unblock
-                | BalanceChange::Reveal => (),
+                BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock | BalanceChange::Reveal => {}
             }
         }
         figures

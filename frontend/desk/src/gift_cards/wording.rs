@@ -82,6 +82,9 @@ impl FormRefusal {
                 // Also after a definite failure: an earlier attempt with this key may have been written.
                 return Self { status: status_of(&problem), text, keeps_key: true };
             }
+            CounterError::Refused(refusal @ BalanceRefusal::Overtaken) => {
+                return Self::new(desk, CounterError::Failed(refusal.into()));
+            }
             CounterError::CodeTaken => words.code_taken().into(),
             CounterError::NoPartPayment => desk.texts.gift_cards().no_part_payment().into(),
             CounterError::Refused(BalanceRefusal::Unknown) => words.unknown().into(),
@@ -91,6 +94,7 @@ impl FormRefusal {
             CounterError::Refused(
                 BalanceRefusal::Returned | BalanceRefusal::OtherAmount | BalanceRefusal::TooSoon(_),
             ) => words.old_form().into(),
+            CounterError::Refused(BalanceRefusal::Collision) => words.collision().into(),
             CounterError::Refused(BalanceRefusal::Overdrawn | BalanceRefusal::UsedUp) => words.is_overdrawn().into(),
         };
         Self { status: StatusCode::CONFLICT, text, keeps_key: false }

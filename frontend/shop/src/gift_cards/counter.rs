@@ -81,7 +81,7 @@ impl GiftCards {
         change: BalanceChange,
         by: &OperatorName,
     ) -> Result<ConfirmedChange, CounterError> {
-        let request = BalanceRequest { changes: vec![(id, change)], by: by.clone(), cancelled_order: None };
+        let request = BalanceRequest::new(vec![(id, change)], by.clone());
         Ok(self.change(&request).await??)
     }
 
@@ -180,7 +180,7 @@ impl GiftCards {
         Ok(())
     }
 
-    /// Takes money that no order gets, and returns its draw.
+    /// Takes money that no order gets, and returns its draw. Once a payment is refused, its key takes nothing.
     pub async fn take(
         &self,
         id: BalanceId,
@@ -192,6 +192,21 @@ impl GiftCards {
         let draw = self.keys.counter_draw(by, key);
         let take = BalanceChange::Take { draw, total: cents, purpose, max_uses: None };
         self.change_card(id, take, by).await.map(|_| draw)
+    }
+
+    /// Takes a payment for a till that may use a refused key again. `card` must have been read when the till's request arrived.
+    pub async fn take_or_retry(
+        &self,
+        card: &CardHistory,
+        cents: u64,
+        key: &IdempotencyKey,
+        by: &OperatorName,
+    ) -> Result<DrawId, CounterError> {
+        let draw = self.keys.counter_draw(by, key);
+        let take = BalanceChange::Take { draw, total: cents, purpose: Purpose::Counter, max_uses: None };
+        let request = BalanceRequest::new(vec![(card.id, take)], by.clone());
+        self.change(&BalanceRequest { known_pause_ms: Some(card.totals(draw).paused_ms), ..request }).await??;
+        Ok(draw)
     }
 
     /// Refunds a payment at the counter. `total_cents` includes its earlier refunds. An order refunds its payments by itself.
@@ -224,7 +239,7 @@ impl GiftCards {
             (Some(_), _) => return Ok(()),
         };
         let changes = reasons.into_iter().map(|reason| (card.id, BalanceChange::BlockFor(reason))).collect();
-        self.change(&BalanceRequest { changes, by: by.clone(), cancelled_order: None }).await??;
+        self.change(&BalanceRequest::new(changes, by.clone())).await??;
         Ok(())
     }
 
@@ -248,7 +263,7 @@ impl GiftCards {
         let mut added = 0;
         for part in cards.chunks(MAX_BALANCES) {
             let changes = part.iter().map(|(id, card)| (*id, BalanceChange::Open(*card))).collect();
-            let answers = self.change_all(&BalanceRequest { changes, by: by.clone(), cancelled_order: None }).await;
+            let answers = self.change_all(&BalanceRequest::new(changes, by.clone())).await;
             let answers = answers.map_err(|problem| Problem { definite: problem.definite && added == 0, ..problem })?;
             added += answers.iter().flatten().filter(|answer| answer.is_new).count();
         }

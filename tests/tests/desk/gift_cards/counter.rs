@@ -27,7 +27,11 @@ async fn staff_issue_spend_refund_and_block_a_card() {
     let spend = async |page: &Answer, amount| {
         sends_form(desk, page, &card.desk(), &[("what", "spend"), ("amount", amount)]).await
     };
-    spend(&page, "50.01").await.has_text(&["Only €50.00 is left on this card"]);
+    let refusal = spend(&page, "50.01").await;
+    refusal.has_text(&["Only €50.00 is left on this card"]);
+    // This could be an earlier request that was held up, and the clerk has just read that nothing was taken.
+    spend(&page, "12.50").await.has_text(&["This form was used before"]);
+    let page = refusal;
     let payment = spend(&page, "12.50").await;
     spend(&page, "12.50").await.has_status(303);
     spend(&page, "3").await.has_text(&["This form was used before"]);

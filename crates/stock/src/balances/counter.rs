@@ -1,0 +1,128 @@
+//! Decides a payment at the counter. Unlike an order, a till keeps its own record, so its last answer has to stay true.
+//!
+//! **A refused key takes nothing afterwards.** The exception is a till without `final_refusal`, which may try again, for example after
+//! the card was unblocked. Its new request looks like an old one that was held up. So the first request that the card could pay only
+//! starts a pause, and is told to come back after it. Only a till that still waits does so. A request counts only if its frontend knew
+//! of the pause from the start, so a frontend's own retries never pass for the till's.
+//!
+//! **If two catalogs decide, a payment that overdraws its card is put back.** But another attempt with its key may have been accepted.
+//! So each attempt writes a claim of its own before it is accepted, and withdraws only that claim. The money is back when no claim is
+//! left. If an attempt fails before it has withdrawn, the till is told that the outcome is open, until staff have followed the alarm.
+
+use super::{BalanceWrite, check_enough, missing_amount};
+use domain::balance::{Balance, BalanceChange, BalanceRefusal, DrawId, DrawTotals, Purpose};
+
+/// Longer than a shop needs to work off the requests that have piled up, which must not pass for a till that has come back.
+const PAUSE_S: u16 = 60;
+
+#[derive(Clone, Copy)]
+pub(super) struct Payment {
+    pub(super) balance: Balance,
+    pub(super) draw: DrawId,
+    pub(super) totals: DrawTotals,
+    /// The amount in cents.
+    pub(super) total: u64,
+}
+
+impl Payment {
+    /// Returns the change to write. [`Self::confirm`] has the answer, once every catalog has stored what it rests on.
+    pub(super) fn decide(
+        self,
+        known_pause_ms: Option<u64>,
+        now_ms: u64,
+    ) -> Result<Option<BalanceChange>, BalanceRefusal> {
+        if self.totals.returned > 0 || self.totals.is_withdrawn() {
+            return Ok(None);
+        }
+        if missing_amount(self.totals, self.total, Purpose::Counter)? == 0 {
+            return Ok((!self.balance.is_overdrawn()).then(|| self.take()));
+        }
+        if let Err(reason) = self.check_card(now_ms) {
+            return Ok(Some(self.refuse(reason)));
+        }
+        let needs_pause = match self.totals.refusal {
+            None => false,
+            // A till that reuses keys may ask at once for what it was told is left.
+            Some(BalanceRefusal::Short(cents)) if known_pause_ms.is_some() => self.total > cents,
+            Some(_) => true,
+        };
+        if !needs_pause {
+            return Ok(Some(self.take()));
+        }
+        let Some(seconds) = self.pause_left_s(now_ms) else {
+            return Ok(Some(self.refuse(BalanceRefusal::TooSoon(PAUSE_S))));
+        };
+        let has_come_back = seconds == 0 && known_pause_ms == Some(self.totals.paused_ms);
+        Ok(has_come_back.then(|| self.take()))
+    }
+
+    /// `before_claim` has the earlier totals, if this attempt has written a claim.
+    pub(super) fn confirm(self, before_claim: Option<DrawTotals>, now_ms: u64) -> Result<(), BalanceRefusal> {
+        if self.totals.returned > 0 {
+            return Err(BalanceRefusal::Returned);
+        }
+        if self.totals.is_withdrawn() {
+            return Err(BalanceRefusal::Collision);
+        }
+        if missing_amount(self.totals, self.total, Purpose::Counter)? == 0 {
+            if self.balance.is_overdrawn() {
+                return Err(BalanceRefusal::Overdrawn);
+            }
+            let before = before_claim.ok_or(BalanceRefusal::Overtaken)?;
+            // The other catalog may have told the till so, if it does not wait for this one.
+            let was_refused =
+                self.totals.refused_ms > before.refused_ms || self.totals.withdrawals > before.withdrawals;
+            return if was_refused { Err(BalanceRefusal::Collision) } else { Ok(()) };
+        }
+        // No till may hear a refusal during a pause, because the next request after the pause is accepted.
+        if let Some(seconds) = self.pause_left_s(now_ms) {
+            return Err(BalanceRefusal::TooSoon(seconds.max(1)));
+        }
+        // A till can be refused again for another reason, and needs the current one.
+        self.check_card(now_ms)?;
+        Err(self.totals.refusal.unwrap_or(BalanceRefusal::Overtaken))
+    }
+
+    fn check_card(self, now_ms: u64) -> Result<(), BalanceRefusal> {
+        check_enough(&self.balance, self.total, (Purpose::Counter, None), now_ms)
+    }
+
+    /// The seconds that are left of the pause; `None` if none has begun since the latest refusal.
+    fn pause_left_s(self, now_ms: u64) -> Option<u16> {
+        let end_ms = self.totals.paused_ms + u64::from(PAUSE_S) * 1000;
+        let seconds = end_ms.saturating_sub(now_ms).div_ceil(1000).try_into().unwrap_or(u16::MAX);
+        (self.totals.paused_ms > self.totals.refused_ms).then_some(seconds)
+    }
+
+    const fn take(self) -> BalanceChange {
+        BalanceChange::Take { draw: self.draw, total: self.total, purpose: Purpose::Counter, max_uses: None }
+    }
+
+    const fn refuse(self, reason: BalanceRefusal) -> BalanceChange {
+        BalanceChange::Refuse { draw: self.draw, reason }
+    }
+}
+
+impl BalanceWrite {
+    /// Returns the change to make next, exactly once, if this is a claim that must not stand. An order needs none, because its
+    /// cancellation returns the money.
+    pub const fn withdrawal(self, refusal: BalanceRefusal) -> Option<BalanceChange> {
+        match (self.change, refusal) {
+            (
+                BalanceChange::Take { draw, purpose: Purpose::Counter, .. },
+                BalanceRefusal::Overdrawn | BalanceRefusal::Collision,
+            ) => Some(BalanceChange::Refuse { draw, reason: BalanceRefusal::Collision }),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn answer_after_withdrawal(balance: &Balance, totals: DrawTotals) -> BalanceRefusal {
+    if totals.is_withdrawn() {
+        BalanceRefusal::Collision
+    } else if balance.is_overdrawn() {
+        BalanceRefusal::Overdrawn
+    } else {
+        BalanceRefusal::Overtaken
+    }
+}
