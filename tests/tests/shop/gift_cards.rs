@@ -139,9 +139,10 @@ async fn a_payment_that_overdraws_its_card_is_put_back() {
         let card = GiftCard::issue(shop, 1000).await;
         let pay = async |catalog| {
             let take = json!({"take": {"draw": uuid::Uuid::new_v4(), "total": 600, "purpose": "counter"}});
-            let request = shop.operator().as_replica(Method::POST, catalog, wire::paths::CHANGE_BALANCES);
-            let answer = Answer::to(request.json(&json!({"changes": [[card.id, take]], "by": "Till"}))).await;
-            answer.has_status(200).json()[0].clone()
+            let body = json!({"changes": [[card.id, take]], "by": "Till"});
+            let request = || shop.operator().as_replica(Method::POST, catalog, wire::paths::CHANGE_BALANCES);
+            // Until catalogA has noticed that catalogB is back, it answers 503.
+            until_status(200, async || Answer::to(request().json(&body)).await).await.json()[0].clone()
         };
         let answers = join_all(["catalogA", "catalogB"].map(pay)).await;
         let accepted = answers.iter().filter(|answer| answer.get("Ok").is_some()).count();
