@@ -201,7 +201,11 @@ impl<'a> CardView<'a> {
         match done {
             CardAction::Issue | CardAction::Replace => Some(words.was_loaded(money(self.card.cents))),
             CardAction::Spend | CardAction::SpendLost => {
-                Some(payment?.kept()).filter(|cents| *cents > 0).map(|cents| words.was_spent(money(cents)))
+                let amount = money(Some(payment?.kept()).filter(|cents| *cents > 0)?);
+                // The Back button leads to an earlier payment's notice, which must not pass for the latest one's.
+                let latest = self.history.movements().into_iter().rfind(|movement| movement.cents < 0)?;
+                let is_latest = latest.entry.change.draw() == self.query.draw.map(DrawId);
+                Some(if is_latest { words.was_spent(amount) } else { words.was_spent_earlier(amount) })
             }
             CardAction::Refund => Some(words.was_refunded(money(payment?.returned))),
             CardAction::Block => is_blocked.then(|| words.was_blocked().into()),

@@ -119,8 +119,8 @@ texts! {
         accountant: en "Seller with corrections", de "Verkauf mit Korrekturen";
         manager: en "Manager", de "Verwaltung";
         manager_hint:
-            en "Can also change books, prices and stock, record returns and refunds, import till sales and download reports.",
-            de "Darf auch Bücher, Preise und Bestand ändern, Rückgaben und Erstattungen buchen, Kassenverkäufe importieren und Berichte herunterladen.";
+            en "Can also change books, prices and stock, record returns and refunds, handle gift cards, import till sales and download reports.",
+            de "Darf auch Bücher, Preise und Bestand ändern, Rückgaben und Erstattungen buchen, Gutscheine verwalten, Kassenverkäufe importieren und Berichte herunterladen.";
         accountant_hint:
             en "Can also correct invoices and issue credits, which may trigger refunds.",
             de "Darf auch Rechnungen korrigieren und Gutschriften erstellen, was Erstattungen auslösen kann.";

@@ -92,7 +92,7 @@ translation! {
     corrections {
         went_elsewhere: "To the order’s shipping address";
         manager_hint:
-            "Can also change books, prices and stock, record returns and refunds, import register sales and download reports.";
+            "Can also change books, prices and stock, record returns and refunds, handle gift cards, import register sales and download reports.";
         reverses(number, date): "This cancels invoice {number} dated {date}. A new invoice replaces it.";
         reverses_all(number, date):
             "This cancels invoice {number} dated {date}, along with its credit memos. A new invoice replaces it.";

@@ -49,6 +49,11 @@ async fn staff_issue_spend_refund_and_block_a_card() {
     assert_eq!(reported_amounts(service).await, ["0.00 50.00 0.00 2.50 12.50 40.00 0.00"]);
     service.submits(&card.desk(), &[("what", "unblock")]).await;
     assert_eq!(reported_amounts(service).await, ["0.00 50.00 0.00 2.50 12.50 0.00 40.00"]);
+
+    let confirmation = desk.opens(payment.header("location")).await;
+    assert_lacks(&confirmation.has_text(&["Taken from the card"]).text, &["another payment"]);
+    spend(&confirmation, "4").await.has_status(303);
+    desk.opens(payment.header("location")).await.has_text(&["There has been another payment since."]);
 }
 
 #[tokio::test]

@@ -57,6 +57,7 @@ texts! {
             en "For a sale at your till. Ring it up there too. For an online order, use “Pay with a gift card” on the order’s page.",
             de "Für einen Verkauf an Ihrer Kasse. Buchen Sie ihn auch dort. Für eine Online-Bestellung nutzen Sie „Mit Gutschein bezahlen“ auf der Seite der Bestellung.";
         was_spent(amount): en "Taken from the card: {amount}.", de "Vom Gutschein abgebucht: {amount}.";
+        was_spent_earlier(amount): en "Taken from the card: {amount}. There has been another payment since.", de "Vom Gutschein abgebucht: {amount}. Seitdem gab es eine weitere Zahlung.";
         was_refunded(amount): en "Of this payment, {amount} in total is back on the card.", de "Von dieser Zahlung sind insgesamt {amount} wieder auf dem Gutschein.";
         was_loaded(amount): en "The card is now worth {amount}.", de "Der Gutschein hat jetzt einen Wert von {amount}.";
         was_blocked: en "The card is blocked.", de "Der Gutschein ist gesperrt.";
