@@ -114,19 +114,15 @@ async fn a_demo_keeps_selling_while_its_page_stops_and_kills_replicas(engine: En
     assert!(browser.address().await.ends_with("/desk/sign-in"), "a wrong token leads to the sign-in page");
     browser.opens(link.trim()).await;
 
-    // The page replaces its buttons each second, so they are found and pressed in one step. A replica that has missed a probe on a
-    // busy machine counts as down until it answers, and has other buttons for that moment.
+    // The page replaces its buttons each second, so they are found and pressed in one step.
     let press = async |name: &str, value: &str| {
         let script = "const button = document.querySelector(arguments[0]);
             if (!button) return `${location.href}: ${document.body.innerText}`;
             button.click();
             return null;";
         let selector = format!("button[name={name}][value={value}]");
-        wait_until(Duration::from_secs(5), &format!("the page has {selector}"), async || {
-            let page = browser.runs_sync(script, &[serde_json::json!(selector)]).await;
-            if page.is_null() { Ok(()) } else { Err(page.to_string()) }
-        })
-        .await;
+        let page = browser.runs_sync(script, &[serde_json::json!(selector)]).await;
+        assert!(page.is_null(), "there is no {selector} in {page}");
     };
     press("stop", "catalogB").await;
     browser.says(".system-state header p", "catalogB is stopped, and catalogA stands in for it.").await;

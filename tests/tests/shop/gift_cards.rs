@@ -104,7 +104,7 @@ async fn cards_wait_for_every_catalog_and_survive_a_lost_disk() {
 }
 
 #[tokio::test]
-async fn a_refused_payment_is_taken_only_for_a_till_that_still_waits() {
+async fn a_refused_key_pays_after_a_pause_unless_its_refusal_is_final() {
     let clock = ShiftedClock::new(0).expect("a C compiler");
     let service = Service::start_with_stock(Cluster::builder().clock(&clock), STOCK).await;
     let shop = &service.shop;

@@ -2,8 +2,9 @@
 //!
 //! **A refused key takes nothing afterwards.** The exception is a till without `final_refusal`, which may try again, for example after
 //! the card was unblocked. Its new request looks like an old one that was held up. So the first request that the card could pay only
-//! starts a pause, and is told to come back after it. Only a till that still waits does so. A request counts only if its frontend knew
-//! of the pause from the start, so a frontend's own retries never pass for the till's.
+//! starts a pause, and is told to come back after it. A later request is taken as the sign that the till still waits, although it
+//! could be a second one that was held up. It must have reached its frontend after the pause began, so that a frontend's own retries
+//! don't count.
 //!
 //! **If two catalogs decide, a payment that overdraws its card is put back.** But another attempt with its key may have been accepted.
 //! So each attempt writes a claim of its own before it is accepted, and withdraws only that claim. The money is back when no claim is
@@ -12,7 +13,7 @@
 use super::{BalanceWrite, check_enough, missing_amount};
 use domain::balance::{Balance, BalanceChange, BalanceRefusal, DrawId, DrawTotals, Purpose};
 
-/// Longer than a shop needs to work off the requests that have piled up, which must not pass for a till that has come back.
+/// A frontend that was stalled gets several old requests at once. The pause is long enough to turn all of them away.
 const PAUSE_S: u16 = 60;
 
 #[derive(Clone, Copy)]
@@ -25,7 +26,7 @@ pub(super) struct Payment {
 }
 
 impl Payment {
-    /// Returns the change to write. [`Self::confirm`] has the answer, once every catalog has stored what it rests on.
+    /// Returns the change to write. [`Self::confirm`] gives the answer, once every catalog has stored the change.
     pub(super) fn decide(
         self,
         known_pause_ms: Option<u64>,
@@ -69,7 +70,7 @@ impl Payment {
                 return Err(BalanceRefusal::Overdrawn);
             }
             let before = before_claim.ok_or(BalanceRefusal::Overtaken)?;
-            // The other catalog may have told the till so, if it does not wait for this one.
+            // A catalog whose list lacks this one does not wait for it, and may already have told the till that nothing was taken.
             let was_refused =
                 self.totals.refused_ms > before.refused_ms || self.totals.withdrawals > before.withdrawals;
             return if was_refused { Err(BalanceRefusal::Collision) } else { Ok(()) };

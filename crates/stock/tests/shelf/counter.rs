@@ -140,7 +140,7 @@ fn a_till_is_told_the_current_reason_and_no_amount_that_it_was_refused_passes_at
 
 /// The steps of `catalog/src/balances.rs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Step {
+enum CatalogStep {
     Decide,
     Spread,
     ReadAgain,
@@ -152,7 +152,7 @@ enum Step {
 struct Attempt {
     receipt: u128,
     catalog: usize,
-    step: Step,
+    step: CatalogStep,
     change: BalanceChange,
     write: Option<BalanceWrite>,
 }
@@ -181,33 +181,33 @@ impl Race {
         let (me, peer, change) = (attempt.catalog, 1 - attempt.catalog, attempt.change);
         let Counter { balances, now_ms } = self.view(me, self.copies[me]);
         attempt.step = match attempt.step {
-            Step::Decide => match balances.decide(CARD, change, None, &OperatorName::default(), now_ms) {
+            CatalogStep::Decide => match balances.decide(CARD, change, None, &OperatorName::default(), now_ms) {
                 Ok(entry) => {
                     attempt.write = entry.as_ref().map(|entry| balances.describe_write(entry));
                     next.journals[me].extend(entry);
-                    if is_one_sided && me == 0 { Step::Confirm } else { Step::Spread }
+                    if is_one_sided && me == 0 { CatalogStep::Confirm } else { CatalogStep::Spread }
                 }
-                Err(refusal) => Step::Done(Err(refusal)),
+                Err(refusal) => CatalogStep::Done(Err(refusal)),
             },
-            Step::Spread => {
+            CatalogStep::Spread => {
                 next.copies[peer] = self.journals[me].len();
-                Step::ReadAgain
+                CatalogStep::ReadAgain
             }
-            Step::ReadAgain => {
+            CatalogStep::ReadAgain => {
                 next.copies[me] = self.journals[peer].len();
-                Step::Confirm
+                CatalogStep::Confirm
             }
-            Step::Confirm => {
+            CatalogStep::Confirm => {
                 let answer = balances.confirm(CARD, change, attempt.write, now_ms).map(drop);
                 match attempt.write.zip(answer.err()).and_then(|(write, refusal)| write.withdrawal(refusal)) {
                     Some(change) => {
                         attempt.change = change;
-                        Step::Decide
+                        CatalogStep::Decide
                     }
-                    None => Step::Done(answer),
+                    None => CatalogStep::Done(answer),
                 }
             }
-            Step::Done(_) => return None,
+            CatalogStep::Done(_) => return None,
         };
         next.attempts[index] = attempt;
         Some(next)
@@ -218,7 +218,7 @@ impl Race {
         let attempt = |&(receipt, catalog)| Attempt {
             receipt,
             catalog,
-            step: Step::Decide,
+            step: CatalogStep::Decide,
             change: payment(receipt, 600),
             write: None,
         };
@@ -234,7 +234,7 @@ impl Race {
     }
 
     fn answers(&self, receipt: u128) -> BTreeSet<Result<(), BalanceRefusal>> {
-        let answer = |attempt: &Attempt| if let Step::Done(answer) = attempt.step { Some(answer) } else { None };
+        let answer = |attempt: &Attempt| if let CatalogStep::Done(answer) = attempt.step { Some(answer) } else { None };
         self.attempts.iter().filter(|attempt| attempt.receipt == receipt).filter_map(answer).collect()
     }
 
