@@ -28,6 +28,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
 use wire::paths;
+use wire::readiness::CatalogContact;
 
 /// The catalog replicas. Cheap to clone.
 #[derive(Clone)]
@@ -55,6 +56,13 @@ impl Catalogs {
 
     pub(crate) fn ready(&self) -> Vec<Member> {
         self.fleet.ready()
+    }
+
+    pub(crate) fn contact(&self) -> CatalogContact {
+        let contact = |catalog: &Member| {
+            if self.fleet.is_slow(&catalog.name) { CatalogContact::Slow } else { CatalogContact::Quick }
+        };
+        self.fleet.ready().iter().map(contact).min().unwrap_or(CatalogContact::Lost)
     }
 
     pub(crate) fn caller(&self) -> &Caller {

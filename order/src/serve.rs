@@ -105,6 +105,6 @@ fn show_detail(readiness: &Readiness, coordinator: Coordinator) {
     });
     readiness.set_detail(Arc::new(move || {
         let orders = u64::try_from(orders.load(Ordering::Relaxed)).ok();
-        serde_json::json!(OrderDetail { journal: shown.links.detail(), orders })
+        serde_json::json!(OrderDetail { journal: shown.links.detail(), orders, catalogs: shown.catalogs.contact() })
     }));
 }

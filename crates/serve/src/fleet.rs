@@ -17,6 +17,7 @@ use crate::{clock, expiry};
 use cluster::{Member, ReplicaName};
 use domain::timeouts::{self, Patience};
 use probe::Prober;
+use serde_json::Value;
 use std::fmt;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -24,7 +25,7 @@ use table::Table;
 use tokio::task::JoinSet;
 
 /// Time between two checks whether a called member still answers probes.
-const CHECK_INTERVAL: Duration = Duration::from_millis(100);
+pub const CHECK_INTERVAL: Duration = Duration::from_millis(100);
 
 /// A monitored set of replicas. Clones share the state; the probes end when the last one is dropped.
 #[derive(Clone)]
@@ -106,6 +107,16 @@ impl Fleet {
     /// Whether any member may only be slow.
     pub fn has_slow_member(&self) -> bool {
         self.members().iter().any(|member| self.0.table.may_be_slow(&member.name))
+    }
+
+    /// Whether this member lags, or is late for a probe.
+    pub fn is_slow(&self, name: &ReplicaName) -> bool {
+        self.0.table.may_be_slow(name) || self.0.table.slow_probes(name) > 0
+    }
+
+    /// Reads from the details in this member's last `/readyz`; `None` for other replicas.
+    pub fn read_detail<T>(&self, name: &ReplicaName, read: impl FnOnce(&Value) -> T) -> Option<T> {
+        self.0.table.read_detail(name, read)
     }
 
     /// Returns the round trip to the farthest replica that this process probes.

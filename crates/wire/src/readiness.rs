@@ -112,6 +112,26 @@ pub struct OrderDetail {
     pub journal: JournalDetail,
     /// Number of orders that it stores.
     pub orders: Option<u64>,
+    pub catalogs: CatalogContact,
+}
+
+/// How well an order replica reaches its best catalog, from good to bad.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CatalogContact {
+    #[default]
+    Quick,
+    /// The catalog lags or is silent, so a purchase has to wait.
+    Slow,
+    /// No catalog is ready, so a purchase is refused.
+    Lost,
+}
+
+impl CatalogContact {
+    /// Reads only this field of an [`OrderDetail`], which is cheap enough for every purchase.
+    pub fn from_detail(detail: &Value) -> Self {
+        detail.get("catalogs").and_then(|contact| Self::deserialize(contact).ok()).unwrap_or_default()
+    }
 }
 
 impl OrderDetail {

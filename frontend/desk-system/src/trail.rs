@@ -150,6 +150,7 @@ mod tests {
         Seen {
             member,
             state: State::Ready,
+            may_be_slow: false,
             since_ms: 0,
             uptime_ms: None,
             detail,

@@ -35,7 +35,7 @@ use order_rules::events::EventRequest;
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home;
 use refusals::RecentRefusals;
-use serve::fleet::abandon_when;
+use serve::fleet::{CHECK_INTERVAL, abandon_when};
 use serve::purchase_log::TARGET;
 use serve::recent::Count;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, expiry};
@@ -44,6 +44,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use turns::PurchaseTurns;
 use wire::paths;
+use wire::readiness::CatalogContact;
 
 pub use desk::Reading;
 pub use listing::OrdersPart;
@@ -254,14 +255,42 @@ impl Orders {
 
     /// Returns the ready replicas in the order in which a purchase tries them. This is the round robin's order, with
     /// two exceptions. A replica with an unanswered request comes first, as it may already have the order. A replica
-    /// that lags, or has recently refused purchases, comes last.
+    /// that lags, has only slow catalogs, or has recently refused purchases, comes last.
     fn ranked_for(&self, turn: Turn, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut candidates = self.fleet().ready();
         turn.apply(&mut candidates);
         self.fleet().put_lagging_last(&mut candidates);
+        // A lost contact alone changes no turn: it is often old news just after a start, and a refusal shows it anyway.
+        if candidates.iter().any(|member| self.contact(member) == CatalogContact::Slow) {
+            candidates.sort_by_cached_key(|member| self.contact(member));
+        }
         self.refusals.put_last(&mut candidates, Instant::now());
         requests.put_first(&mut candidates, |member| &member.name);
         candidates
+    }
+
+    fn contact(&self, member: &Member) -> CatalogContact {
+        self.fleet().read_detail(&member.name, CatalogContact::from_detail).unwrap_or_default()
+    }
+
+    /// Waits until the catalogs of `member` become slow, while one of the `alternatives` can sell quickly. The member still answers
+    /// probes, so its buyers would otherwise wait for seconds.
+    ///
+    /// Never ends if they are slow already, because the member was then chosen in spite of that.
+    async fn until_catalogs_are_slow(&self, member: &Member, alternatives: &[Member]) {
+        let are_slow = || self.contact(member) == CatalogContact::Slow;
+        if are_slow() {
+            return future::pending().await;
+        }
+        let is_better = |other: &Member| {
+            self.fleet().is_ready(&other.name)
+                && !self.fleet().is_slow(&other.name)
+                && self.contact(other) == CatalogContact::Quick
+                && !self.refusals.has_refused(&other.name, Instant::now())
+        };
+        while !(are_slow() && alternatives.iter().any(is_better) && self.replicas.has_retry()) {
+            tokio::time::sleep(CHECK_INTERVAL).await;
+        }
     }
 
     /// Waits for a ready replica whose disk is not known to be full, and returns false on timeout. A full replica that
@@ -294,7 +323,12 @@ impl Orders {
         let purchase = Purchase { repeated: requests.is_silent(&member.name), ..purchase.clone() };
         requests.record_request(member.name.clone());
         tracing::debug!(target: TARGET, to = %member.name, "sends the purchase to an order replica");
-        let give_up = |patience| self.replicas.until_passed_over(member, patience, alternatives);
+        let give_up = |patience| async move {
+            tokio::select! {
+                () = self.replicas.until_passed_over(member, patience, alternatives) => (),
+                () = self.until_catalogs_are_slow(member, alternatives) => (),
+            }
+        };
         let answer = match pace {
             Pace::Quick => self.replicas.ask_until(member, purchase, give_up(Patience::QuickPurchase)).await,
             Pace::Patient => {

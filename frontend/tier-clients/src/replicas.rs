@@ -101,8 +101,8 @@ where
     /// Waits until a call to `member` should be given up, because it is slow and one of the `alternatives` is ready. Without a retry
     /// in the budget, they wouldn't be asked, so the call goes on.
     pub async fn until_passed_over(&self, member: &Member, patience: Patience, alternatives: &[Member]) {
-        let has_retry = || self.budget.lock().unwrap_or_else(PoisonError::into_inner).left(clock::steady_ms()) > 0;
-        let has_better_choice = || alternatives.iter().any(|other| self.fleet.is_ready(&other.name)) && has_retry();
+        let has_better_choice =
+            || alternatives.iter().any(|other| self.fleet.is_ready(&other.name)) && self.has_retry();
         self.fleet.until_dispensable(&member.name, Some(patience), has_better_choice).await;
     }
 
@@ -141,6 +141,11 @@ where
     /// Counts a request that is sent for the first time. It earns a part of a retry.
     pub fn first_try(&self) {
         self.budget.lock().unwrap_or_else(PoisonError::into_inner).first_try();
+    }
+
+    /// Whether the budget has a retry left, without using it.
+    pub fn has_retry(&self) -> bool {
+        self.budget.lock().unwrap_or_else(PoisonError::into_inner).left(clock::steady_ms()) > 0
     }
 
     /// Whether a failed request may be sent to another replica. The budget keeps retries from overloading the tier.

@@ -43,6 +43,8 @@ impl fmt::Display for State {
 pub struct Seen {
     pub member: Member,
     pub state: State,
+    /// Whether it counts as down only because its answers are late. It was ready before, for all we know.
+    pub may_be_slow: bool,
     /// The start of this state, in Unix milliseconds.
     pub since_ms: u64,
     /// The time since its process started in its last `/readyz`, in milliseconds.
@@ -105,6 +107,7 @@ impl Seen {
         Self {
             member: member.clone(),
             state: State::Unknown,
+            may_be_slow: false,
             since_ms: now_ms,
             uptime_ms,
             detail,
@@ -156,8 +159,6 @@ struct Row {
     seen: Seen,
     /// Number of times that callers have marked this member down.
     marks: u64,
-    /// Whether it counts as down only because its answers are late. It was ready before, for all we know.
-    may_be_slow: bool,
     /// How many of its latest successful probes in a row took longer than [`MAX_ROUND_TRIP`].
     slow_probes: u32,
     /// When it stopped being ready, or was first watched; `None` while it is ready.
@@ -172,7 +173,6 @@ impl Table {
         let unknown = |member: &Member| Row {
             seen: Seen::unknown(member, since_ms),
             marks: 0,
-            may_be_slow: false,
             slow_probes: 0,
             outage_start: Some(Instant::now()),
             has_warning: false,
@@ -194,11 +194,15 @@ impl Table {
     }
 
     pub(super) fn may_be_slow(&self, name: &ReplicaName) -> bool {
-        self.rows.borrow().iter().any(|row| row.seen.member.name == *name && row.may_be_slow)
+        self.rows.borrow().iter().any(|row| row.seen.member.name == *name && row.seen.may_be_slow)
     }
 
     pub(super) fn slow_probes(&self, name: &ReplicaName) -> u32 {
         self.rows.borrow().iter().find(|row| row.seen.member.name == *name).map_or(0, |row| row.slow_probes)
+    }
+
+    pub(super) fn read_detail<T>(&self, name: &ReplicaName, read: impl FnOnce(&Value) -> T) -> Option<T> {
+        self.rows.borrow().iter().find(|row| row.seen.member.name == *name).map(|row| read(&row.seen.detail))
     }
 
     pub(super) fn is_starting(&self) -> bool {
@@ -218,7 +222,7 @@ impl Table {
             rows.iter().filter(|row| is_fit(row)).map(|row| row.seen.member.clone()).collect()
         };
         let ready = select(|row| row.seen.state == State::Ready);
-        if ready.is_empty() { select(|row| row.seen.state == State::Unknown || row.may_be_slow) } else { ready }
+        if ready.is_empty() { select(|row| row.seen.state == State::Unknown || row.seen.may_be_slow) } else { ready }
     }
 
     /// Waits until `condition` is true for any member.
@@ -311,7 +315,7 @@ impl Row {
             State::NotReady(_) => false,
         };
         let changed = self.enter(State::Down(reason));
-        self.may_be_slow = may_be_slow;
+        self.seen.may_be_slow = may_be_slow;
         changed
     }
 
@@ -326,7 +330,7 @@ impl Row {
             self.outage_start = (state != State::Ready).then(|| self.outage_start.unwrap_or_else(Instant::now));
         }
         self.seen.state = state;
-        self.may_be_slow = false;
+        self.seen.may_be_slow = false;
         changed
     }
 

@@ -50,6 +50,7 @@ struct Frontend {
 struct Node {
     name: ReplicaName,
     condition: Condition,
+    may_be_slow: bool,
     badge: String,
     note: String,
     /// Its percentage of the purchases or reads, if there were any.
@@ -108,11 +109,17 @@ impl Node {
             Condition::Down(Cause::Unknown) => (words.down_for(since), String::new()),
         };
         let [rate, sell_rate] = Default::default();
-        Self { name: seen.member.name.clone(), condition, badge, note, share: None, rate, sell_rate, link: None }
+        let (name, may_be_slow) = (seen.member.name.clone(), seen.may_be_slow);
+        Self { name, condition, may_be_slow, badge, note, share: None, rate, sell_rate, link: None }
     }
 
     const fn is_down(&self) -> bool {
         matches!(self.condition, Condition::Down(_) | Condition::HandedOver(_))
+    }
+
+    /// Whether a demo offers Start instead of Stop and Kill. A replica that is only late for a probe is still running.
+    const fn can_start(&self) -> bool {
+        self.is_down() && !(self.may_be_slow && matches!(self.condition, Condition::Down(Cause::Unknown)))
     }
 
     /// Returns its classes in the style sheet.
@@ -256,5 +263,20 @@ impl Map {
     pub(super) fn conditions(&self) -> Vec<(ReplicaName, Condition)> {
         let nodes = [&self.orders, &self.catalogs, &self.carts].into_iter().flatten();
         nodes.map(|node| (node.name.clone(), node.condition.clone())).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::plan::testing::silent;
+
+    #[test]
+    fn a_replica_that_is_only_late_keeps_its_stop_button() {
+        let can_start = |may_be_slow| {
+            let seen = Seen { may_be_slow, ..silent("catalogB").seen };
+            Node::new(text::Language::English.texts(), &seen, &[], &[]).can_start()
+        };
+        assert_eq!([true, false].map(can_start), [false, true]);
     }
 }

@@ -32,6 +32,7 @@ pub(super) fn status(name: &str, detail: Value) -> ReplicaStatus {
         uptime_ms: None,
         member: member(name, 8011),
         state: State::Ready,
+        may_be_slow: false,
         since_ms: 0,
         detail,
         disk: None,
@@ -43,7 +44,7 @@ pub(super) fn status(name: &str, detail: Value) -> ReplicaStatus {
 }
 
 /// Creates a replica that does not answer.
-pub(super) fn silent(name: &str) -> ReplicaStatus {
+pub(crate) fn silent(name: &str) -> ReplicaStatus {
     let mut status = status(name, json!({}));
     status.seen.state = State::Down("connection refused".into());
     status

@@ -42,6 +42,11 @@ impl RecentRefusals {
         matches!(self.cause(replica, now), Some(Cause::FullDisk))
     }
 
+    /// Whether this replica could not sell a moment ago.
+    pub(super) fn has_refused(&self, replica: &ReplicaName, now: Instant) -> bool {
+        self.cause(replica, now).is_some()
+    }
+
     fn cause(&self, replica: &ReplicaName, now: Instant) -> Option<Cause> {
         let (at, cause) = *self.refused_at().get(replica)?;
         (now.duration_since(at) < ASKED_LAST_FOR).then_some(cause)

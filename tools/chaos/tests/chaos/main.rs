@@ -2,3 +2,4 @@
 
 mod partition;
 mod short;
+mod slow_links;
