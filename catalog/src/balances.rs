@@ -9,7 +9,6 @@ use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange
 use domain::{OrderId, Problem, ProblemKind, timeouts};
 use serve::clock;
 use std::time::Duration;
-use stock::BalanceWrite;
 use stock::command::Command;
 use tokio::time::{sleep, timeout};
 use wire::balance::BalanceStates;
@@ -17,64 +16,76 @@ use wire::balance::BalanceStates;
 /// Pause before the peers are asked again for an entry that a third catalog has to send them.
 const PAUSE: Duration = Duration::from_millis(20);
 
-type Answer = Result<ConfirmedChange, BalanceRefusal>;
-
 /// Makes changes, and answers when every catalog has stored them.
 ///
 /// # Errors
 /// 421 if another catalog decides, and 503 if one does not answer. If the error is uncertain, the changes may have been made.
-pub(crate) async fn change(peers: &Peers, request: BalanceRequest) -> Result<Vec<Answer>, Problem> {
-    let first = peers.fleet.members().iter().map(|peer| &peer.name).fold(&peers.me.name, Ord::min).as_str();
-    peers.load_names().await?;
-    if !peers.acts_for(first) {
-        let detail = format!("{first} or its stand-in decides about gift cards");
-        return Err(Problem::definite(421, ProblemKind::DecidedElsewhere, detail));
-    }
+pub(crate) async fn change(
+    peers: &Peers,
+    request: BalanceRequest,
+) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
+    check_role(peers).await?;
     // This catalog may have lost its disk. And while a peer is down, nothing should be written that can't be confirmed.
     read_all_journals(peers).await?;
+    // The journals may name a catalog that was unknown here.
+    let first = check_role(peers).await?;
     if let Some(order) = request.cancelled_order {
         check_cancellation(peers, order).await?;
     }
-    let mut outcomes = write_and_confirm(peers, first, &request).await?;
-    for Outcome { id, write, answer } in &mut outcomes {
-        if let Some(change) = write.zip(answer.err()).and_then(|(write, refusal)| write.withdrawal(refusal)) {
-            let withdrawal = BalanceRequest::new(vec![(*id, change)], request.by.clone());
-            let outcome = write_and_confirm(peers, first, &withdrawal).await.map_err(unconfirmed)?.pop();
-            *answer = outcome.map_or(*answer, |outcome| outcome.answer);
-        }
-    }
-    Ok(outcomes.into_iter().map(|outcome| outcome.answer).collect())
-}
-
-struct Outcome {
-    id: BalanceId,
-    write: Option<BalanceWrite>,
-    answer: Answer,
-}
-
-async fn write_and_confirm(peers: &Peers, first: &str, request: &BalanceRequest) -> Result<Vec<Outcome>, Problem> {
-    let duty = peers.begin_duty(first).await?;
-    let decisions = peers.replica.execute(Command::ChangeBalances(request.clone())).await?.balances();
+    let changes = request.changes.clone();
+    let duty = peers.begin_duty(&first).await?;
+    let decisions = peers.replica.execute(Command::ChangeBalances(request)).await?.balances();
     drop(duty);
+    let unconfirmed = |problem: Problem| Problem::uncertain(503, ProblemKind::BalancesUnavailable, problem.detail);
     // Also after a repetition, because the first request may have given up at this point.
     if decisions.iter().any(Result::is_ok) {
         spread_journals(peers).await.map_err(unconfirmed)?;
     }
-    let touched = peers.store.touched_balances(request.changes.clone()).await;
-    let balances = touched.map_err(|error| unconfirmed(error.into()))?;
-    let confirm = |(&(id, change), decision): (_, Result<Option<_>, _>)| {
-        let answer = decision.and_then(|write| {
-            let balance = balances.confirm(id, change, write, clock::now_ms())?;
-            Ok(ConfirmedChange { balance, is_new: write.is_some() })
-        });
-        Outcome { id, write: decision.ok().flatten(), answer }
+    let balances = peers.store.touched_balances(changes.clone()).await.map_err(|error| unconfirmed(error.into()))?;
+    let confirm = |((id, change), decision): (_, Result<Option<_>, _>)| {
+        let written = decision?;
+        let balance = balances.confirm(id, change, written, clock::now_ms())?;
+        Ok(ConfirmedChange { balance, is_new: written.is_some() })
     };
-    Ok(request.changes.iter().zip(decisions).map(confirm).collect())
+    Ok(changes.into_iter().zip(decisions).map(confirm).collect())
 }
 
 pub(crate) async fn read(peers: &Peers, ids: Vec<BalanceId>) -> Result<BalanceStates, Problem> {
-    let is_available = read_all_journals(peers).await.is_ok();
+    let is_available = read_all_journals(peers).await.is_ok() && find_decider(peers).await.is_ok();
     Ok(BalanceStates { balances: peers.store.balances(ids).await?, is_available })
+}
+
+/// Fails unless this catalog decides. Returns the name of the catalog whose work that is.
+async fn check_role(peers: &Peers) -> Result<String, Problem> {
+    let first = find_decider(peers).await?;
+    if !peers.acts_for(&first) {
+        let detail = format!("{first} or its stand-in decides about gift cards");
+        return Err(Problem::definite(421, ProblemKind::DecidedElsewhere, detail));
+    }
+    Ok(first)
+}
+
+/// Returns the first name of a catalog.
+///
+/// Fails if that catalog is missing from env.cfg, unless it has handed over or is retired. It may still be running with its old
+/// list, and two catalogs that both decide could spend the same money.
+async fn find_decider(peers: &Peers) -> Result<String, Problem> {
+    peers.load_names().await?;
+    let listed = peers.fleet.members().iter().map(|peer| &peer.name).fold(&peers.me.name, Ord::min).as_str();
+    let mut earlier = peers.store.incarnations().await?;
+    let published = peers.replica.published();
+    earlier.retain(|actor, name| {
+        let is_listed = peers.catalogs.iter().any(|catalog| catalog.name.as_str() == name);
+        // The actor of a shared database keeps the name of the catalog that created it, which may have been removed.
+        name.as_str() < listed && !is_listed && published.me != Some(*actor) && !published.held.has_ended(*actor)
+    });
+    if let Some((_, name)) = earlier.iter().find(|(actor, _)| published.held.writer_of(**actor) == **actor) {
+        let me = &peers.me.name;
+        return Err(unavailable(&format!(
+            "{name} is missing from the env.cfg of {me}: add it, or stop it and then retire it"
+        )));
+    }
+    Ok(earlier.into_values().min().unwrap_or_else(|| listed.into()))
 }
 
 /// Fails unless the order is cancelled for good. Once every catalog has the cancellation, none of them ships a second sale.
@@ -119,10 +130,6 @@ async fn spread_journals(peers: &Peers) -> Result<(), Problem> {
         .await
         .map_err(|_| unavailable("a catalog has not stored the latest changes"))??;
     read_all_journals(peers).await
-}
-
-fn unconfirmed(problem: Problem) -> Problem {
-    Problem::uncertain(503, ProblemKind::BalancesUnavailable, problem.detail)
 }
 
 fn unavailable(reason: &str) -> Problem {

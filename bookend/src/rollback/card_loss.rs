@@ -1,7 +1,7 @@
 //! Finds the gift cards that a rollback loses or changes. Pure.
 
 use super::loss::list;
-use domain::balance::{BalanceChange, BalanceEntry, BalanceId, BalanceRefusal};
+use domain::balance::{BalanceChange, BalanceEntry, BalanceId};
 use domain::gift_card::CodeEnding;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -18,9 +18,7 @@ pub(super) struct CardLoss {
 impl CardLoss {
     /// Adds an entry that the backup lacks.
     pub(super) fn add(&mut self, entry: &BalanceEntry) {
-        let is_refusal =
-            matches!(entry.change, BalanceChange::Refuse { reason, .. } if reason != BalanceRefusal::Collision);
-        if !is_refusal && entry.change != BalanceChange::Reveal {
+        if !matches!(entry.change, BalanceChange::Refuse { .. } | BalanceChange::Reveal) {
             self.later.apply(entry);
         }
     }

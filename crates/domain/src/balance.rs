@@ -183,7 +183,7 @@ pub enum BalanceChange {
         purpose: Purpose,
     },
     /// Records that a draw was refused, so that a repetition that is still on its way takes nothing. At the counter,
-    /// [`BalanceRefusal::TooSoon`] starts a pause instead, and [`BalanceRefusal::Collision`] withdraws a claim.
+    /// [`BalanceRefusal::TooSoon`] starts a pause instead.
     Refuse {
         draw: DrawId,
         reason: BalanceRefusal,
@@ -245,10 +245,6 @@ impl BalanceEntry {
 pub struct DrawTotals {
     pub taken: u64,
     pub returned: u64,
-    /// The number of [`BalanceChange::Take`] entries. At the counter, each attempt writes its own.
-    pub claims: u32,
-    /// How many of those attempts have withdrawn their claim, with [`BalanceRefusal::Collision`].
-    pub withdrawals: u32,
     /// Why the draw was refused. Of several reasons, this is the one that allows the least.
     pub refusal: Option<BalanceRefusal>,
     /// The time of the latest refusal, in Unix milliseconds.
@@ -260,25 +256,15 @@ pub struct DrawTotals {
 impl DrawTotals {
     /// What the draw keeps. It is never below zero, so a return can't create money.
     pub const fn kept(self) -> u64 {
-        if self.is_withdrawn() { 0 } else { self.taken.saturating_sub(self.returned) }
-    }
-
-    /// Whether every attempt at a payment has withdrawn its claim.
-    pub const fn is_withdrawn(self) -> bool {
-        self.withdrawals > 0 && self.withdrawals >= self.claims
+        self.taken.saturating_sub(self.returned)
     }
 
     /// Returns the totals after an entry of this draw.
     #[must_use]
     pub fn after(self, entry: &BalanceEntry) -> Self {
         match entry.change {
-            BalanceChange::Take { total, .. } => {
-                Self { taken: self.taken.max(total), claims: self.claims.saturating_add(1), ..self }
-            }
+            BalanceChange::Take { total, .. } => Self { taken: self.taken.max(total), ..self },
             BalanceChange::Return { total, .. } => Self { returned: self.returned.max(total), ..self },
-            BalanceChange::Refuse { reason: BalanceRefusal::Collision, .. } => {
-                Self { withdrawals: self.withdrawals.saturating_add(1), ..self }
-            }
             BalanceChange::Refuse { reason: BalanceRefusal::TooSoon(_), .. } => {
                 Self { paused_ms: self.paused_ms.max(entry.at_ms), ..self }
             }
@@ -420,9 +406,6 @@ pub enum BalanceRefusal {
     /// The change is written, but two catalogs have given the same money away.
     #[error("This gift card is overdrawn")]
     Overdrawn,
-    /// Two catalogs have given the same money away, and an attempt at this payment has withdrawn its claim.
-    #[error("This gift card was used elsewhere at the same moment, so nothing was taken. Use a new key to try again")]
-    Collision,
     /// The card could pay now, but this may be an attempt that the till has given up. The number is the seconds to wait.
     #[error("This payment was refused before, but the card can pay now. Send it again in {0} s")]
     TooSoon(u16),
@@ -447,7 +430,6 @@ impl From<BalanceRefusal> for Problem {
             | BalanceRefusal::Expired
             | BalanceRefusal::Short(_)
             | BalanceRefusal::Returned
-            | BalanceRefusal::Collision
             | BalanceRefusal::Overdrawn => Self::definite(409, ProblemKind::GiftCardRefused, detail),
         }
     }

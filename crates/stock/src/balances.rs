@@ -38,14 +38,6 @@ pub struct BalanceRow {
     pub at: SaleRef,
 }
 
-/// What a request has written, for [`Balances::confirm`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct BalanceWrite {
-    change: BalanceChange,
-    /// The totals of its draw before it.
-    earlier: DrawTotals,
-}
-
 impl Balances {
     pub fn balance(&self, id: BalanceId) -> Balance {
         self.balances.get(&id).copied().unwrap_or_default()
@@ -62,11 +54,6 @@ impl Balances {
         if let Some(draw) = entry.change.draw() {
             self.draws.insert((entry.balance, draw), totals.after(entry));
         }
-    }
-
-    /// Describes an entry that is about to be applied.
-    pub fn describe_write(&self, entry: &BalanceEntry) -> BalanceWrite {
-        BalanceWrite { change: entry.change, earlier: self.totals(entry.balance, entry.change) }
     }
 
     /// Returns the entry that a change needs, if it needs one. Apply it before deciding another one.
@@ -124,18 +111,18 @@ impl Balances {
     }
 
     /// Checks a change that [`Self::decide`] has accepted, after every catalog has stored it and all journals were read again.
+    /// `written` is the change in the entry that it has returned.
     pub fn confirm(
         &self,
         id: BalanceId,
         change: BalanceChange,
-        write: Option<BalanceWrite>,
+        written: Option<BalanceChange>,
         now_ms: u64,
     ) -> Result<Balance, BalanceRefusal> {
         let balance = self.balance(id);
         let totals = self.totals(id, change);
         if let BalanceChange::Take { draw, total, purpose: Purpose::Counter, .. } = change {
-            let before_claim = write.filter(|write| write.change == change).map(|write| write.earlier);
-            return Payment { balance, draw, totals, total }.confirm(before_claim, now_ms).map(|()| balance);
+            return Payment { balance, draw, totals, total }.confirm(written, now_ms).map(|()| balance);
         }
         if let (BalanceChange::Take { total, .. }, Some(reason)) = (change, totals.refusal)
             && totals.taken < total
@@ -150,9 +137,6 @@ impl Balances {
                 Err(BalanceRefusal::UsedUp)
             }
             BalanceChange::Take { .. } if balance.is_overdrawn() => Err(BalanceRefusal::Overdrawn),
-            BalanceChange::Refuse { reason: BalanceRefusal::Collision, .. } => {
-                Err(counter::answer_after_withdrawal(&balance, totals))
-            }
             BalanceChange::Take { .. }
             | BalanceChange::Open(_)
             | BalanceChange::Return { .. }

@@ -9,8 +9,8 @@ mod waiting;
 
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
 use crate::{
-    AdjustError, Adjusted, AdvanceError, BalanceWrite, Balances, Book, ConservationError, Fields, Granted, KnownSale,
-    Missing, Numbers, Op, Provenance, Reference, Shelf, Sold, TransferMode, TransferRequest,
+    AdjustError, Adjusted, AdvanceError, Balances, Book, ConservationError, Fields, Granted, KnownSale, Missing,
+    Numbers, Op, Provenance, Reference, Shelf, Sold, TransferMode, TransferRequest,
 };
 use domain::balance::{BalanceChange, BalanceId, BalanceRefusal, BalanceRequest};
 use domain::promotion::Promotion;
@@ -325,15 +325,15 @@ impl Batch {
         &mut self,
         request: &BalanceRequest,
         entry_writer: &mut EntryWriter<Op>,
-    ) -> Vec<Result<Option<BalanceWrite>, BalanceRefusal>> {
+    ) -> Vec<Result<Option<BalanceChange>, BalanceRefusal>> {
         let decide = |&(id, change): &(BalanceId, BalanceChange)| {
             let now_ms = self.now_ms.min(LAST_MS);
             let entry = self.shelf.balances.decide(id, change, request.known_pause_ms, &request.by, now_ms)?;
-            let write = entry.as_ref().map(|entry| self.shelf.balances.describe_write(entry));
+            let written = entry.as_ref().map(|entry| entry.change);
             if let Some(entry) = entry {
                 self.write(entry_writer, Op::Balance(entry));
             }
-            Ok(write)
+            Ok(written)
         };
         request.changes.iter().map(decide).collect()
     }

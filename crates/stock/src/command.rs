@@ -1,6 +1,6 @@
 //! The commands of a catalog's writer, and their replies.
 
-use domain::balance::{BalanceRefusal, BalanceRequest};
+use domain::balance::{BalanceChange, BalanceRefusal, BalanceRequest};
 use domain::fulfilment::Remainder;
 use domain::note::Note;
 use domain::promotion::SaleLimit;
@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
-use crate::{AdjustError, AdvanceError, BalanceWrite, ConservationError, Fields, Text, TransferRequest};
+use crate::{AdjustError, AdvanceError, ConservationError, Fields, Text, TransferRequest};
 
 pub use domain::book_field::{MAX_DESCRIPTION, MAX_LANGUAGE, MAX_PUBLISHER, MAX_SHELF, MAX_SKU, MAX_TITLE, MAX_TOPIC};
 
@@ -239,7 +239,7 @@ pub enum Reply {
     /// To [`Command::SkipNumbers`]: the number above which new orders begin.
     Skipped(OrderNumber),
     /// To [`Command::ChangeBalances`]: what was written for each change.
-    Balances(Vec<Result<Option<BalanceWrite>, BalanceRefusal>>),
+    Balances(Vec<Result<Option<BalanceChange>, BalanceRefusal>>),
 }
 
 /// Why this replica did not sell.
@@ -391,7 +391,7 @@ impl Reply {
     ///
     /// # Panics
     /// If it is the reply to another command.
-    pub fn balances(self) -> Vec<Result<Option<BalanceWrite>, BalanceRefusal>> {
+    pub fn balances(self) -> Vec<Result<Option<BalanceChange>, BalanceRefusal>> {
         match self {
             Self::Balances(reply) => reply,
             other => unreachable!("expected Reply::Balances, got {other:?}"),

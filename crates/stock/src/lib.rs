@@ -30,7 +30,7 @@ mod waiting_actions;
 
 pub use account::{Account, Accounts};
 pub use adjust::{AdjustError, Adjusted, Reference};
-pub use balances::{BalanceRow, BalanceWrite, Balances, is_cancelled_for_good};
+pub use balances::{BalanceRow, Balances, is_cancelled_for_good};
 pub use batch::{Batch, Rows};
 pub use book::Book;
 pub use entry::{Op, Provenance, Text};

@@ -345,12 +345,12 @@ mod tests {
 
     #[test]
     fn a_till_is_told_that_nothing_was_taken_only_if_that_is_certain() {
-        use BalanceRefusal::{Blocked, Collision, Overdrawn, TooSoon};
+        use BalanceRefusal::{Blocked, Overdrawn, TooSoon};
         let answers = |is_refusal_final| {
             let answer = |refusal: BalanceRefusal| payment_problem(refusal.into(), is_refusal_final);
-            [Blocked, Collision, Overdrawn, TooSoon(60)].map(answer).map(|problem| (problem.status, problem.definite))
+            [Blocked, Overdrawn, TooSoon(60)].map(answer).map(|problem| (problem.status, problem.definite))
         };
-        assert_eq!(answers(false), [(409, true), (409, true), (503, false), (503, false)]);
-        assert_eq!(answers(true), [(409, true), (409, true), (503, false), (409, true)]);
+        assert_eq!(answers(false), [(409, true), (503, false), (503, false)]);
+        assert_eq!(answers(true), [(409, true), (503, false), (409, true)]);
     }
 }

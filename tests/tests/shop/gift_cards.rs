@@ -125,30 +125,26 @@ async fn a_refused_key_pays_after_a_pause_unless_its_refusal_is_final() {
 }
 
 #[tokio::test]
-async fn a_payment_that_overdraws_its_card_is_put_back() {
+async fn a_catalog_that_is_missing_from_a_list_decides_alone_until_it_is_retired() {
     let service = Service::start_with_stock(Cluster::builder().catalogs(2).in_files(), STOCK).await;
     let shop = &service.shop;
-    // Without catalogA in its list, catalogB believes that it decides too.
+    let card = GiftCard::issue(shop, 1000).await;
     shop.kill("catalogB").await;
     let env_cfg = fs::read_to_string(shop.files().env_cfg()).expect("env.cfg is there");
     let others: Vec<&str> = env_cfg.lines().filter(|line| !line.starts_with("catalogA_")).collect();
     fs::write(shop.files().env_cfg(), others.join("\n")).expect("env.cfg can be written");
     shop.restart("catalogB").await;
 
-    wait_until(TASK_TIMEOUT, "two payments collide", async || {
-        let card = GiftCard::issue(shop, 1000).await;
-        let pay = async |catalog| {
-            let take = json!({"take": {"draw": uuid::Uuid::new_v4(), "total": 600, "purpose": "counter"}});
-            let body = json!({"changes": [[card.id, take]], "by": "Till"});
-            let request = || shop.operator().as_replica(Method::POST, catalog, wire::paths::CHANGE_BALANCES);
-            // Until catalogA has noticed that catalogB is back, it answers 503.
-            until_status(200, async || Answer::to(request().json(&body)).await).await.json()[0].clone()
-        };
-        let answers = join_all(["catalogA", "catalogB"].map(pay)).await;
-        let accepted = answers.iter().filter(|answer| answer.get("Ok").is_some()).count();
-        assert!(accepted <= 1, "{answers:?}");
-        card.wait_for_balance(shop, 1000 - 600 * accepted as u64).await;
-        if answers.contains(&json!({"Err": "collision"})) { Ok(()) } else { Err(format!("{answers:?}")) }
-    })
-    .await;
+    let take = json!({"take": {"draw": uuid::Uuid::new_v4(), "total": 600, "purpose": "counter"}});
+    let request = shop.operator().as_replica(Method::POST, "catalogB", wire::paths::CHANGE_BALANCES);
+    let refusal = Answer::to(request.json(&json!({"changes": [[card.id, take]], "by": "Till"}))).await;
+    refusal.is_problem(503, "balances-unavailable");
+    refusal.has_text(&["catalogA is missing from the env.cfg of catalogB"]);
+    assert_eq!(until_status(200, async || card.spend(shop, "first", 600).await).await.integer("/balance_cents"), 400);
+
+    shop.kill("catalogA").await;
+    card.spend(shop, "second", 400).await.is_problem(503, "balances-unavailable");
+    let retirement = shop.command("catalog", &["retire", "catalogA"]).await;
+    assert!(retirement.status.success(), "{retirement:?}");
+    assert_eq!(until_status(200, async || card.spend(shop, "second", 400).await).await.integer("/balance_cents"), 0);
 }

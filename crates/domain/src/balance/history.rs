@@ -65,14 +65,13 @@ impl CardHistory {
         own.fold(DrawTotals::default(), DrawTotals::after)
     }
 
-    /// The totals of a draw; zero unless it is a payment at the counter that can be refunded.
+    /// The totals of a draw; zero unless it is a payment at the counter.
     pub fn counter_payment(&self, draw: DrawId) -> DrawTotals {
         let is_payment = |entry: &BalanceEntry| {
             entry.change.draw() == Some(draw)
                 && matches!(entry.change.purpose(), Some(Purpose::Counter | Purpose::LostInRestore))
         };
-        let totals = self.totals(draw);
-        if self.entries.iter().any(is_payment) && !totals.is_withdrawn() { totals } else { DrawTotals::default() }
+        if self.entries.iter().any(is_payment) { self.totals(draw) } else { DrawTotals::default() }
     }
 
     /// Why the card is blocked; `None` if it is not.
@@ -144,10 +143,13 @@ impl CardHistory {
                 | BalanceChange::Take { purpose: Purpose::Revocation | Purpose::Replacement(_), .. } => {
                     figures.issued += cents;
                 }
-                // A refusal moves money only if it withdraws a payment.
-                BalanceChange::Take { .. } | BalanceChange::Refuse { .. } => figures.spent -= cents,
+                BalanceChange::Take { .. } => figures.spent -= cents,
                 BalanceChange::Return { .. } => figures.refunded += cents,
-                BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock | BalanceChange::Reveal => {}
+                BalanceChange::Refuse { .. }
+                | BalanceChange::Block
+                | BalanceChange::BlockFor(_)
+                | BalanceChange::Unblock
+                | BalanceChange::Reveal => (),
             }
         }
         figures

@@ -5,12 +5,8 @@
 //! starts a pause, and is told to come back after it. A later request is taken as the sign that the till still waits, although it
 //! could be a second one that was held up. It must have reached its frontend after the pause began, so that a frontend's own retries
 //! don't count.
-//!
-//! **If two catalogs decide, a payment that overdraws its card is put back.** But another attempt with its key may have been accepted.
-//! So each attempt writes a claim of its own before it is accepted, and withdraws only that claim. The money is back when no claim is
-//! left. If an attempt fails before it has withdrawn, the till is told that the outcome is open, until staff have followed the alarm.
 
-use super::{BalanceWrite, check_enough, missing_amount};
+use super::{check_enough, missing_amount};
 use domain::balance::{Balance, BalanceChange, BalanceRefusal, DrawId, DrawTotals, Purpose};
 
 /// A frontend that was stalled gets several old requests at once. The pause is long enough to turn all of them away.
@@ -32,11 +28,9 @@ impl Payment {
         known_pause_ms: Option<u64>,
         now_ms: u64,
     ) -> Result<Option<BalanceChange>, BalanceRefusal> {
-        if self.totals.returned > 0 || self.totals.is_withdrawn() {
+        // A refund must reach every catalog before the till hears of it.
+        if self.totals.returned > 0 || missing_amount(self.totals, self.total, Purpose::Counter)? == 0 {
             return Ok(None);
-        }
-        if missing_amount(self.totals, self.total, Purpose::Counter)? == 0 {
-            return Ok((!self.balance.is_overdrawn()).then(|| self.take()));
         }
         if let Err(reason) = self.check_card(now_ms) {
             return Ok(Some(self.refuse(reason)));
@@ -50,30 +44,22 @@ impl Payment {
         if !needs_pause {
             return Ok(Some(self.take()));
         }
-        let Some(seconds) = self.pause_left_s(now_ms) else {
-            return Ok(Some(self.refuse(BalanceRefusal::TooSoon(PAUSE_S))));
-        };
-        let has_come_back = seconds == 0 && known_pause_ms == Some(self.totals.paused_ms);
-        Ok(has_come_back.then(|| self.take()))
+        match (self.pause_left_s(now_ms), known_pause_ms) {
+            (Some(0), Some(known_ms)) if known_ms == self.totals.paused_ms => Ok(Some(self.take())),
+            // This leaves the outcome open, so it need not wait for the other catalogs.
+            (Some(seconds), Some(_)) => Err(BalanceRefusal::TooSoon(seconds.max(1))),
+            _ => Ok(Some(self.refuse(BalanceRefusal::TooSoon(PAUSE_S)))),
+        }
     }
 
-    /// `before_claim` has the earlier totals, if this attempt has written a claim.
-    pub(super) fn confirm(self, before_claim: Option<DrawTotals>, now_ms: u64) -> Result<(), BalanceRefusal> {
-        if self.totals.returned > 0 {
-            return Err(BalanceRefusal::Returned);
-        }
-        if self.totals.is_withdrawn() {
-            return Err(BalanceRefusal::Collision);
-        }
+    pub(super) fn confirm(self, written: Option<BalanceChange>, now_ms: u64) -> Result<(), BalanceRefusal> {
         if missing_amount(self.totals, self.total, Purpose::Counter)? == 0 {
-            if self.balance.is_overdrawn() {
-                return Err(BalanceRefusal::Overdrawn);
-            }
-            let before = before_claim.ok_or(BalanceRefusal::Overtaken)?;
-            // A catalog whose list lacks this one does not wait for it, and may already have told the till that nothing was taken.
-            let was_refused =
-                self.totals.refused_ms > before.refused_ms || self.totals.withdrawals > before.withdrawals;
-            return if was_refused { Err(BalanceRefusal::Collision) } else { Ok(()) };
+            return match written {
+                // A later attempt has taken the money, and the other catalogs may not have stored that yet.
+                Some(BalanceChange::Refuse { .. }) => Err(BalanceRefusal::Overtaken),
+                _ if self.balance.is_overdrawn() => Err(BalanceRefusal::Overdrawn),
+                _ => Ok(()),
+            };
         }
         // No till may hear a refusal during a pause, because the next request after the pause is accepted.
         if let Some(seconds) = self.pause_left_s(now_ms) {
@@ -101,29 +87,5 @@ impl Payment {
 
     const fn refuse(self, reason: BalanceRefusal) -> BalanceChange {
         BalanceChange::Refuse { draw: self.draw, reason }
-    }
-}
-
-impl BalanceWrite {
-    /// Returns the change to make next, exactly once, if this is a claim that must not stand. An order needs none, because its
-    /// cancellation returns the money.
-    pub const fn withdrawal(self, refusal: BalanceRefusal) -> Option<BalanceChange> {
-        match (self.change, refusal) {
-            (
-                BalanceChange::Take { draw, purpose: Purpose::Counter, .. },
-                BalanceRefusal::Overdrawn | BalanceRefusal::Collision,
-            ) => Some(BalanceChange::Refuse { draw, reason: BalanceRefusal::Collision }),
-            _ => None,
-        }
-    }
-}
-
-pub(super) fn answer_after_withdrawal(balance: &Balance, totals: DrawTotals) -> BalanceRefusal {
-    if totals.is_withdrawn() {
-        BalanceRefusal::Collision
-    } else if balance.is_overdrawn() {
-        BalanceRefusal::Overdrawn
-    } else {
-        BalanceRefusal::Overtaken
     }
 }

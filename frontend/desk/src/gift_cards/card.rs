@@ -85,7 +85,7 @@ impl HistoryRow {
             BalanceChange::Take { purpose: Purpose::Replacement(_), .. } => words.replaced(),
             BalanceChange::Reveal => words.code_shown(),
             BalanceChange::Return { .. } => words.refunded(),
-            BalanceChange::Refuse { .. } => words.put_back(),
+            BalanceChange::Refuse { .. } => unreachable!("a refusal is no movement"),
             BalanceChange::Block | BalanceChange::BlockFor(_) => words.blocked(),
             BalanceChange::Unblock => words.unblocked(),
         };

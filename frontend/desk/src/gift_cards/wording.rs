@@ -94,7 +94,6 @@ impl FormRefusal {
             CounterError::Refused(
                 BalanceRefusal::Returned | BalanceRefusal::OtherAmount | BalanceRefusal::TooSoon(_),
             ) => words.old_form().into(),
-            CounterError::Refused(BalanceRefusal::Collision) => words.collision().into(),
             CounterError::Refused(BalanceRefusal::Overdrawn | BalanceRefusal::UsedUp) => words.is_overdrawn().into(),
         };
         Self { status: StatusCode::CONFLICT, text, keeps_key: false }

@@ -92,7 +92,6 @@ texts! {
         what: en "What", de "Vorgang";
         paid_in_shop: en "Spent in the shop", de "Im Laden eingelöst";
         paid_for_order: en "Spent on an order", de "Für eine Bestellung eingelöst";
-        put_back: en "Put back, because the card was overdrawn", de "Zurückgebucht, weil der Gutschein überzogen war";
         refunded: en "Refunded to the card", de "Wieder gutgeschrieben";
         unblocked: en "Unblocked", de "Entsperrt";
         refund_title: en "Refund or undo", de "Erstatten oder zurücknehmen";
@@ -105,8 +104,7 @@ texts! {
             en "This card has expired. Nothing was taken. To honour it anyway, issue a new card for its balance.",
             de "Dieser Gutschein ist abgelaufen. Es wurde nichts abgebucht. Wollen Sie ihn trotzdem annehmen, stellen Sie einen neuen über sein Guthaben aus.";
         old_form: en "This form was used before, and nothing has changed this time. Please enter the amount again.", de "Dieses Formular wurde schon benutzt, und diesmal wurde nichts geändert. Bitte geben Sie den Betrag noch einmal ein.";
-        collision: en "This card was used elsewhere at the same moment. Nothing was taken. Please try again.", de "Dieser Gutschein wurde im selben Moment an anderer Stelle eingelöst. Es wurde nichts abgebucht. Bitte versuchen Sie es noch einmal.";
-        is_overdrawn: en "This card was spent twice at the same moment. Don’t accept this payment. Check in the card’s history that it was put back, and otherwise refund it.", de "Dieser Gutschein wurde im selben Moment zweimal eingelöst. Nehmen Sie die Zahlung nicht an. Prüfen Sie im Verlauf, ob sie zurückgebucht wurde, und schreiben Sie sie andernfalls wieder gut.";
+        is_overdrawn: en "This card was spent twice at the same moment. Don’t accept this payment, and refund it in the card’s history.", de "Dieser Gutschein wurde im selben Moment zweimal eingelöst. Nehmen Sie die Zahlung nicht an und schreiben Sie sie im Verlauf wieder gut.";
         unavailable: en "Gift cards can’t be used while part of the shop is down. Nothing was changed. Please try again later.", de "Solange ein Teil des Shops ausgefallen ist, lassen sich Gutscheine nicht verwenden. Es wurde nichts geändert. Bitte versuchen Sie es später noch einmal.";
         unconfirmed: en "This couldn’t be confirmed, because part of the shop has stopped responding. Send the same form again: it will only count once.", de "Das ließ sich nicht bestätigen, weil ein Teil des Shops nicht mehr antwortet. Senden Sie dasselbe Formular noch einmal: Es zählt nur einmal.";
         frozen:
