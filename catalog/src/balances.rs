@@ -65,7 +65,7 @@ async fn check_role(peers: &Peers) -> Result<String, Problem> {
     Ok(first)
 }
 
-/// Returns the first name of a catalog.
+/// Returns the name of the catalog that decides, which is the first in the alphabet.
 ///
 /// Fails if that catalog is missing from env.cfg, unless it has handed over or is retired. It may still be running with its old
 /// list, and two catalogs that both decide could spend the same money.
@@ -81,9 +81,10 @@ async fn find_decider(peers: &Peers) -> Result<String, Problem> {
     });
     if let Some((_, name)) = earlier.iter().find(|(actor, _)| published.held.writer_of(**actor) == **actor) {
         let me = &peers.me.name;
-        return Err(unavailable(&format!(
-            "{name} is missing from the env.cfg of {me}: add it, or stop it and then retire it"
-        )));
+        let reason = format!("{name} is missing from the env.cfg of {me}: add it, or stop it and then retire it");
+        // Every listed replica is ready, and the pages only say that cards can't be used at the moment.
+        tracing::warn!("gift cards are refused, because {reason}");
+        return Err(unavailable(&reason));
     }
     Ok(earlier.into_values().min().unwrap_or_else(|| listed.into()))
 }

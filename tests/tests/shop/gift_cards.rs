@@ -140,6 +140,7 @@ async fn a_catalog_that_is_missing_from_a_list_decides_alone_until_it_is_retired
     let refusal = Answer::to(request.json(&json!({"changes": [[card.id, take]], "by": "Till"}))).await;
     refusal.is_problem(503, "balances-unavailable");
     refusal.has_text(&["catalogA is missing from the env.cfg of catalogB"]);
+    assert!(shop.log_of("catalogB").contains("gift cards are refused, because catalogA is missing"));
     assert_eq!(until_status(200, async || card.spend(shop, "first", 600).await).await.integer("/balance_cents"), 400);
 
     shop.kill("catalogA").await;
