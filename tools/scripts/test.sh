@@ -14,6 +14,9 @@ TEST_PROFILE=${TEST_PROFILE:-dev}
 # Parts of the names of the tests that are run before a release. They are larger versions or variants of the slow suite's tests.
 RELEASE_TESTS=(full_bounds with_firefox)
 
+# Saves a process for each test. cargo-nextest needs it only to suspend tests with Ctrl-Z.
+export NEXTEST_DOUBLE_SPAWN=0
+
 REPORTS=target/nextest/${NEXTEST_PROFILE:-default}
 
 # The number of tests that have run, the test runner, and whether missing programs are installed.
