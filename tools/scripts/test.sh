@@ -144,6 +144,19 @@ report() {
     say "$result: $suite, $RAN $noun in $((SECONDS / 60)) min $((SECONDS % 60)) s. $rest"
 }
 
+# Several shops and browsers on one disk can delay each other's fsync beyond the timeouts of replicas. So their files are kept in
+# memory, if it has 8 GiB of room and programs may run there. Set TMPDIR to keep them elsewhere.
+keep_files_in_memory() {
+    [ -z "${TMPDIR:-}" ] && MEMORY_DIR=$(mktemp -d /dev/shm/XXXX 2>/dev/null) || return 0
+    trap 'rm -rf -- "$MEMORY_DIR"' EXIT
+    # PostgreSQL runs as another user.
+    chmod 1777 "$MEMORY_DIR"
+    install /dev/null "$MEMORY_DIR/probe"
+    if [ -x "$MEMORY_DIR/probe" ] && [ "$(df -Pk "$MEMORY_DIR" | awk 'NR == 2 { print $4 }')" -ge 8388608 ]; then
+        export TMPDIR=$MEMORY_DIR
+    fi
+}
+
 run_tests() {
     local mode=selection status=0
     cd -- "$HERE" || exit
@@ -163,6 +176,7 @@ run_tests() {
         slow | all | full) need cc gcc "a C compiler, which builds SQLite" || exit 1 ;;
         *) has cc || die "cc is missing: install a C compiler, which builds SQLite. On Debian or Ubuntu: sudo apt install gcc" ;;
     esac
+    keep_files_in_memory
     case $mode in
         everyday) run '' ;;
         quick) run_quick "$@" ;;
