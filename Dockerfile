@@ -1,6 +1,6 @@
 # Compiles Bookend, and makes the image that compose.yaml runs. It has the program, root certificates and fonts, but no shell.
 
-FROM docker.io/library/rust:1.95-bookworm AS build
+FROM docker.io/library/rust:1.100-bookworm AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends fonts-noto-core fonts-noto-cjk
 WORKDIR /source
 COPY . .

@@ -108,7 +108,7 @@ build_unless_open() {
 }
 
 lighthouse() {
-    local version=12.8.2 stock
+    local version=13.9.1 stock
     browser_tool "$TARGET/lighthouse-$version" lighthouse "$version"
     build bookend
     stock=$TARGET/lighthouse-titles.csv
@@ -119,7 +119,7 @@ lighthouse() {
 }
 
 pictures() {
-    local version=24.43.1 tools language chrome_options=(--headless)
+    local version=26.3.0 tools language chrome_options=(--headless)
     tools=$TARGET/puppeteer-$version
     browser_tool "$tools" puppeteer-core "$version"
     build bookend client
@@ -138,7 +138,7 @@ pictures() {
 
 # browser_tool DIRECTORY PACKAGE VERSION: finds Chromium, and installs an npm package that drives it.
 browser_tool() {
-    need node nodejs "Node.js 20 or later" || exit 1
+    has_node || die "Node.js 26 or later is missing: install it from https://nodejs.org and try again."
     if [ -z "${CHROME_PATH:-}" ]; then
         CHROME_PATH=$(command -v chromium || command -v chromium-browser || command -v google-chrome) ||
             { need chromium chromium "a Chromium browser" && CHROME_PATH=$(command -v chromium); } || exit 1

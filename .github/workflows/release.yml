@@ -15,16 +15,16 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       # The program needs the C library of this system or a later one.
-      image: rust:1.95.0-bookworm
+      image: rust:1.100.1-bookworm
       # `packaging/release` opens the data of earlier releases in namespaces of its own.
       options: --privileged
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: apt-get update && apt-get install -y iproute2
       - run: cargo install --locked cargo-deb
       - run: packaging/release
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: dist
           path: target/dist
@@ -36,8 +36,8 @@ jobs:
       contents: write
       packages: write
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: dist
           path: target/dist

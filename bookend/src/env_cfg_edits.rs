@@ -67,7 +67,7 @@ pub(crate) fn with_unattended_settings(text: &str, original: &str, can_change: b
 pub(crate) fn with_setting(text: &str, key: &str, value: &str) -> String {
     let mut new_line = Some(format!("{key}={value}"));
     let text = edit(text, |line| if setting(line)?.0 == key { new_line.take() } else { None });
-    text + &new_line.map(|line| line + "\n").unwrap_or_default()
+    text + &new_line.map_or_default(|line| line + "\n")
 }
 
 /// Turns the lines with these keys into comments.

@@ -47,7 +47,7 @@ pub(crate) async fn logs(shop: &Shop, arguments: &LogsArgs) -> Result<(), Fatal>
     let roster = shop.roster().ok();
     let machines = match replica {
         Some(replica) => replica.parse().ok().and_then(|name| shop.machine_of(&name)).into_iter().collect(),
-        None => roster.as_ref().map(|roster| shop.other_machines(roster)).unwrap_or_default(),
+        None => roster.as_ref().map_or_default(|roster| shop.other_machines(roster)),
     };
     let fetch = async || -> Vec<String> {
         let Some(roster) = &roster else { return Vec::new() };
@@ -67,7 +67,7 @@ pub(crate) async fn logs(shop: &Shop, arguments: &LogsArgs) -> Result<(), Fatal>
     if selected.is_empty() {
         let names: Vec<_> =
             files.iter().filter_map(|file| file.file_stem()).map(|name| name.to_string_lossy()).collect();
-        let of = replica.map(|replica| format!(" for {replica}")).unwrap_or_default();
+        let of = replica.map_or_default(|replica| format!(" for {replica}"));
         let others =
             if names.is_empty() { String::new() } else { format!(". There are logs for {}", names.join(", ")) };
         return Err(Fatal::Failed(format!("there is no log{of} in {}{others}", directory.display())));

@@ -55,7 +55,7 @@ async fn down_anywhere(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(),
     };
     // A replica that env.cfg does not name any more may run on any machine.
     let is_elsewhere = replica.is_none_or(|replica| !shop.run_dir.is_running(replica));
-    let others = roster.as_ref().filter(|_| is_elsewhere).map(|roster| shop.other_machines(roster)).unwrap_or_default();
+    let others = roster.as_ref().filter(|_| is_elsewhere).map_or_default(|roster| shop.other_machines(roster));
     let arguments: Vec<&str> = ["down"].into_iter().chain(replica.map(ReplicaName::as_str)).collect();
     let stopping = join_all(others.iter().map(|machine| machine.bookend(&arguments)));
     let (here, elsewhere) = tokio::join!(down_here(shop, replica), stopping);

@@ -44,7 +44,7 @@ pub(crate) struct Change {
 impl Change {
     /// The categories of the new state; `None` if they have not changed.
     pub(crate) fn new_categories(&self) -> Option<BTreeSet<String>> {
-        let after = self.after.as_ref().map(|object| categories(&self.key, object)).unwrap_or_default();
+        let after = self.after.as_ref().map_or_default(|object| categories(&self.key, object));
         (after != self.listed_in).then_some(after)
     }
 
@@ -74,7 +74,7 @@ impl Batch {
     /// Adds an object as it is on disk.
     pub(crate) fn load(&mut self, key: Key, found: Option<(Object, Digest)>) {
         let (now, before) = found.unzip();
-        let listed_in = now.as_ref().map(|object| categories(&key, object)).unwrap_or_default();
+        let listed_in = now.as_ref().map_or_default(|object| categories(&key, object));
         self.slots.insert(key, Slot { before, listed_in, now, changed: false });
     }
 

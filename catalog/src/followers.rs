@@ -95,7 +95,7 @@ impl<T> Follower<T> {
     /// Takes up to `most` pending books.
     pub(crate) fn take(&self, most: usize) -> BTreeMap<ItemId, T> {
         let mut news = self.0.news.lock().expect("nothing panics while it holds the lock");
-        let rest = news.keys().nth(most).copied().map(|id| news.split_off(&id)).unwrap_or_default();
+        let rest = news.keys().nth(most).copied().map_or_default(|id| news.split_off(&id));
         std::mem::replace(&mut *news, rest)
     }
 }

@@ -78,7 +78,7 @@ pub fn list_of(page: &Answer) -> String {
 
 /// Returns the lines of a page's list, without its key.
 pub fn lines_of(page: &Answer) -> String {
-    list_of(page).split_once(' ').map(|(_, lines)| lines.to_owned()).unwrap_or_default()
+    list_of(page).split_once(' ').map_or_default(|(_, lines)| lines.to_owned())
 }
 
 /// Returns the value of the first button whose value begins with these words.

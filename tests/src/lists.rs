@@ -25,7 +25,7 @@ pub async fn new_list(shop: &Cluster, frontend: &str) -> String {
 /// Returns the names of the items on a list in an API answer; none if the answer has no list.
 pub fn shown(object: &Value) -> BTreeSet<String> {
     let items = object["object"]["items"].as_object();
-    items.map(|items| items.keys().cloned().collect()).unwrap_or_default()
+    items.map_or_default(|items| items.keys().cloned().collect())
 }
 
 /// Creates a gift list with one item. Returns the owner's path and the path for givers.

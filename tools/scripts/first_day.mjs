@@ -1,4 +1,4 @@
-// Follows docs/shop/first-day.md in a temporary shop, and takes its pictures in one language. It needs Node.js 20, Chromium in
+// Follows docs/shop/first-day.md in a temporary shop, and takes its pictures in one language. It needs Node.js 26, Chromium in
 // CHROME_PATH, and puppeteer-core installed in the folder TOOLS:
 // BOOKEND sandbox -- node first_day.mjs TOOLS PICTURES BOOKEND en|de
 

@@ -21,6 +21,9 @@ install_from_conda() {
     micromamba create -y -q -p "$2" -c conda-forge "$1" >/dev/null 2>&1
 }
 
+# Debian's Node.js is too old, so the scripts don't install it.
+has_node() { has node && [ "$(node -p 'parseInt(process.versions.node)')" -ge 26 ]; }
+
 # need COMMAND PACKAGE HINT: installs a package as root on Debian or Ubuntu; returns 1 where it can't.
 need() {
     has "$1" || { can_install && install_packages "$2"; } || { say "$1 is missing: install $3."; return 1; }

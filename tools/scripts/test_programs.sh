@@ -16,7 +16,6 @@ has_firefox() { has firefox-esr || has firefox; }
 has_fonts() { [[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf && -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ]]; }
 has_keepalived() { has_server keepalived && [ -x /usr/bin/curl ]; }
 has_nginx() { has_server nginx; }
-has_node() { has node; }
 has_pdftotext() { has pdftotext; }
 has_pebble() { has pebble; }
 has_promtool() { has promtool; }
@@ -125,8 +124,8 @@ provide_firefox() {
 
 # Provides the programs that tests in process run.
 provide_small_programs() {
-    provide node nodejs
-    [ "${REQUIRE_NODE:-}" != 1 ] || has_node || die "REQUIRE_NODE is 1: install nodejs."
+    has_node || skip node "Node.js 26 or later"
+    [ "${REQUIRE_NODE:-}" != 1 ] || has_node || die "REQUIRE_NODE is 1: install Node.js 26 or later."
     provide pdftotext poppler-utils
     provide zbar "zbar-tools poppler-utils"
     provide fonts "fonts-noto-core fonts-noto-cjk"

@@ -87,7 +87,7 @@ pub(super) async fn compare(
         sizes.extend(folder.increments(chain).await?);
     }
     let files: BTreeSet<FileName> = sizes.keys().copied().collect();
-    let own = record.map(|record| chains::path_to(&files, &record.last)).unwrap_or_default();
+    let own = record.map_or_default(|record| chains::path_to(&files, &record.last));
     let bytes = own.iter().map(|file| sizes[file]).sum();
     let is_whole = record.is_some_and(|record| own.contains(&record.last.chain.base()) && record.has_size(bytes));
 

@@ -54,7 +54,7 @@ impl Input {
             let files = path.read_dir().into_iter().flatten().flatten().map(|entry| entry.path());
             let latest =
                 files.filter(|file| file.extension().is_some_and(|kind| kind == "bookend" || kind == "age")).max();
-            let example = latest.map(|file| format!(", such as {}", file.display())).unwrap_or_default();
+            let example = latest.map_or_default(|file| format!(", such as {}", file.display()));
             return Err(Fatal::Usage(format!(
                 "{name} is not a file: if it is a folder of backups, choose one of the .bookend files in it{example}"
             )));

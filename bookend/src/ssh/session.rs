@@ -149,7 +149,7 @@ mod tests {
         let marker = format!("\n{MARKER}\n").into_bytes();
         let file = [&vec![0xff; 200_000], &marker[..], b"\r\n\0 no line break"].concat();
         let stream = [b"Welcome!\n\xfe no line break".as_slice(), &marker, &file].concat();
-        assert!(read(&stream).await == (Marker::Found, file));
+        assert_eq!(read(&stream).await, (Marker::Found, file));
     }
 
     #[tokio::test]

@@ -61,7 +61,7 @@ impl CheckedFile {
     ) -> Result<Self, Box<Message>> {
         let mut books = book_files::open(path, &reading)?;
         let pictures = Pictures::open(path).map(Arc::new);
-        let mut unused = pictures.as_ref().map(|pictures| pictures.names().clone()).unwrap_or_default();
+        let mut unused = pictures.as_ref().map_or_default(|pictures| pictures.names().clone());
         let mut file = Self { path: path.to_owned(), reading, pictures, supplier, ..Self::default() };
         let (mut titles, mut named_suppliers) = (Vec::new(), BTreeSet::new());
         while let Some(book) = books.next() {

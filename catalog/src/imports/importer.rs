@@ -246,7 +246,7 @@ impl Importer {
     }
 
     fn batch_path(&self) -> String {
-        let list = self.list.map(|number| format!("&list={number}")).unwrap_or_default();
+        let list = self.list.map_or_default(|number| format!("&list={number}"));
         format!("{}?by={}{list}", paths::IMPORT_BOOKS, utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC))
     }
 

@@ -177,7 +177,7 @@ fn layout_of(path: &Path, reading: &ReadOptions) -> Option<ListLayout> {
         header: header_of(path, reading)?,
         map: reading.mapping.to_string(),
         currency: reading.currency.clone().unwrap_or_default(),
-        encoding: reading.encoding.map(|encoding| encoding.name().to_owned()).unwrap_or_default(),
+        encoding: reading.encoding.map_or_default(|encoding| encoding.name().to_owned()),
         answers: reading.answers.about_columns(),
     })
 }

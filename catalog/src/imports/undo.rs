@@ -115,7 +115,7 @@ impl Importer {
         let matches = self.catalogs.find_books(&rows).await?;
         for (change, row) in changes.iter().zip(&mut rows) {
             let book = matches.state(&Match::Known(change.item));
-            row.fields = book.map(|book| change.restorable(book)).unwrap_or_default();
+            row.fields = book.map_or_default(|book| change.restorable(book));
             if book.is_some_and(|book| matches.is_ambiguous(book, &row.fields)) {
                 // Another book has taken the former number, or this one has become a used copy and needs its own.
                 row.fields = Fields { isbn: None, sku: None, condition: None, ..row.fields.clone() };

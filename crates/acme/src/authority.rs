@@ -109,7 +109,7 @@ pub(crate) async fn explain(error: &Error, settings: &AcmeSettings) -> String {
         }
         Error::Other(cause) if cause.is::<reqwest::Error>() => {
             let causes = std::iter::successors(Some(&**cause as &dyn StdError), |cause| (*cause).source());
-            let cause = causes.last().map(ToString::to_string).unwrap_or_default();
+            let cause = causes.last().map_or_default(ToString::to_string);
             format!(
                 "The authority {authority} can't be reached: {cause}.\nIt may be down, or this machine may have no \
                  internet access."

@@ -11,12 +11,12 @@ fn outcome(file: &str, is_supplier_list: bool) -> String {
     let reading = ReadOptions { is_supplier_list, today, shop_country: Some("DE".into()), ..ReadOptions::default() };
     let mut books = Books::read(file.as_bytes(), &reading).expect("a file of books");
     let row = books.by_ref().last();
-    let rest = books.other_answers().first().map(|(_, answer)| format!("; {answer:?}")).unwrap_or_default();
+    let rest = books.other_answers().first().map_or_default(|(_, answer)| format!("; {answer:?}"));
     match (books.questions().first(), row) {
         (Some(question), _) => format!("{question:?}").split([' ', '(']).next().unwrap_or_default().to_owned(),
         (None, Some(Ok(book))) => {
             let answer = book.availability.map_or("nothing".into(), |answer| format!("{answer:?}"));
-            answer + &book.fields.on_sale.flatten().map(|day| format!(", on sale {day}")).unwrap_or_default()
+            answer + &book.fields.on_sale.flatten().map_or_default(|day| format!(", on sale {day}"))
         }
         (None, Some(Err(_))) => format!("bad{rest}"),
         (None, None) => format!("left out{rest}"),

@@ -199,7 +199,7 @@ pub(crate) fn position(header: &[String], names: &[&str]) -> Option<usize> {
 
 /// The text of a row in a column; empty if there is no such column.
 pub(crate) fn cell(row: &Row, place: Option<usize>) -> String {
-    place.and_then(|place| row.cells.get(place)).map(|cell| plain(cell)).unwrap_or_default()
+    place.and_then(|place| row.cells.get(place)).map_or_default(|cell| plain(cell))
 }
 
 /// Removes what keeps a spreadsheet from reading a text as a number: `'0123` and `="0123"`.

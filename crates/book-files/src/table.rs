@@ -185,7 +185,7 @@ impl Opened {
         let next = self.rows.next().ok().flatten().unwrap_or_default();
         let with_name = names.iter().enumerate().filter(|(_, name)| !name.is_empty());
         let columns = with_name.filter_map(|(place, name)| {
-            let sample = next.cells.get(place).map(|cell| cell.chars().take(MAX_SAMPLE).collect()).unwrap_or_default();
+            let sample = next.cells.get(place).map_or_default(|cell| cell.chars().take(MAX_SAMPLE).collect());
             Some(FileColumn { name: name.clone(), sample, ours: ours(place, name.as_str())?.to_owned() })
         });
         columns.collect()

@@ -96,7 +96,7 @@ impl Order {
             }
             _ => None,
         });
-        latest.map(|one| one.kept_delivery).unwrap_or_default()
+        latest.map_or_default(|one| one.kept_delivery)
     }
 
     /// The cents that are credited of a payable line. A returned copy takes its share along, and so is credited with the rest of its price.

@@ -254,7 +254,7 @@ impl<T: FieldValue> FieldValue for Option<T> {
     const NULL: Option<Self> = Some(None);
 
     fn to_text(&self) -> Cow<'_, str> {
-        self.as_ref().map(T::to_text).unwrap_or_default()
+        self.as_ref().map_or_default(T::to_text)
     }
 
     fn is_blank(&self) -> bool {

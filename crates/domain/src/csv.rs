@@ -80,7 +80,7 @@ pub fn unguarded(cell: &str) -> String {
 
 /// Returns the cell of an ISBN. Without a hyphen, spreadsheets shorten it to 9.78E+12, also in the file that they save.
 pub fn isbn_cell(isbn: Option<Isbn>) -> String {
-    isbn.map(String::from).map(|isbn| format!("{}-{}", &isbn[..3], &isbn[3..])).unwrap_or_default()
+    isbn.map(String::from).map_or_default(|isbn| format!("{}-{}", &isbn[..3], &isbn[3..]))
 }
 
 #[cfg(test)]

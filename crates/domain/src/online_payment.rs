@@ -181,7 +181,7 @@ impl Order {
 
     /// The total at the sale, in cents.
     pub fn first_total_cents(&self) -> u64 {
-        let delivery = self.terms.as_ref().map(|terms| terms.delivery).unwrap_or_default();
+        let delivery = self.terms.as_ref().map_or_default(|terms| terms.delivery);
         let taxes = self.sold_taxes.as_deref().cloned().unwrap_or_default();
         taxes.amounts(&self.lines, delivery).total_cents()
     }

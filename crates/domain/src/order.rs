@@ -79,7 +79,7 @@ impl Order {
 
     /// The condition in which a book was sold.
     pub fn sold_condition(&self, item: ItemId) -> Condition {
-        self.lines.iter().find(|line| line.item == item).map(|line| line.condition).unwrap_or_default()
+        self.lines.iter().find(|line| line.item == item).map_or_default(|line| line.condition)
     }
 
     /// Whether the books go to an address.

@@ -47,7 +47,7 @@ impl Supplier {
 
     /// The cut-off as `17:00`; empty without one.
     pub fn cut_off_text(&self) -> String {
-        self.cut_off.map(|(hour, minute)| format!("{hour:02}:{minute:02}")).unwrap_or_default()
+        self.cut_off.map_or_default(|(hour, minute)| format!("{hour:02}:{minute:02}"))
     }
 }
 

@@ -117,7 +117,7 @@ pub struct Taxes {
 impl Taxes {
     /// The class of an article.
     pub fn class(&self, item: ItemId) -> TaxClass {
-        self.classes.iter().find(|(other, _)| *other == item).map(|(_, class)| class.clone()).unwrap_or_default()
+        self.classes.iter().find(|(other, _)| *other == item).map_or_default(|(_, class)| class.clone())
     }
 
     /// The tax of an article; `None` if the shop has no rate for it.

@@ -125,7 +125,7 @@ impl ItemState {
         let series = if self.volume.value.is_empty() { String::new() } else { title_key(&self.series.value) };
         let [title, subtitle] = [&self.title, &self.subtitle].map(|text| words(&text.value).join(" "));
         let volume = folded(&self.volume.value).replace(',', ".");
-        let translator = self.names(Role::Translator).first().map(|name| author_key(name)).unwrap_or_default();
+        let translator = self.names(Role::Translator).first().map_or_default(|name| author_key(name));
         let (language, edition) = (self.language.value.clone(), edition_key(&self.edition.value));
         (!title.is_empty()).then(|| [title, subtitle, series, volume, author, language, translator, edition].join("\n"))
     }

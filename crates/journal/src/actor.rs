@@ -20,8 +20,8 @@ fn parse<const N: usize>(text: &str) -> Result<[u8; N], InvalidHex> {
     if digits.len() != 2 * N {
         return Err(InvalidHex { expected: 2 * N });
     }
-    for (byte, pair) in bytes.iter_mut().zip(digits.chunks_exact(2)) {
-        let (Some(high), Some(low)) = (digit_value(pair[0]), digit_value(pair[1])) else {
+    for (byte, &[high, low]) in bytes.iter_mut().zip(digits.as_chunks().0) {
+        let (Some(high), Some(low)) = (digit_value(high), digit_value(low)) else {
             return Err(InvalidHex { expected: 2 * N });
         };
         *byte = high << 4 | low;
@@ -48,8 +48,8 @@ fn digit_value(digit: u8) -> Option<u8> {
 /// Passes the hexadecimal digits of at most 32 bytes to `then`, without allocating: a book's state has a dozen of them.
 fn shown<T>(bytes: &[u8], then: impl FnOnce(&str) -> T) -> T {
     let mut text = [0; 64];
-    for (pair, byte) in text.chunks_exact_mut(2).zip(bytes) {
-        pair.copy_from_slice(&[DIGITS[usize::from(byte >> 4)], DIGITS[usize::from(byte & 15)]]);
+    for (pair, byte) in text.as_chunks_mut().0.iter_mut().zip(bytes) {
+        *pair = [DIGITS[usize::from(byte >> 4)], DIGITS[usize::from(byte & 15)]];
     }
     then(str::from_utf8(&text[..2 * bytes.len()]).expect("digits are a text"))
 }

@@ -63,7 +63,7 @@ fn arguments(pid: u32) -> Vec<String> {
         return zero_terminated(&format!("/proc/{pid}/cmdline"));
     }
     let listed = Command::new("ps").args(["-ww", "-o", "args=", "-p", &pid.to_string()]).output();
-    let listed = listed.map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default();
+    let listed = listed.map_or_default(|output| String::from_utf8_lossy(&output.stdout).into_owned());
     listed.split_whitespace().map(str::to_owned).collect()
 }
 

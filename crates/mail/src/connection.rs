@@ -127,7 +127,7 @@ async fn run<T>(stage: Stage, limit: Duration, step: impl Future<Output = Result
         Err(_) => return Err(ServerError::timeout(stage).into()),
     };
     let failure = |cause, detail: &str| SendError::from(ServerError { stage, cause, detail: detail.into() });
-    let text = error.source().map(ToString::to_string).unwrap_or_default();
+    let text = error.source().map_or_default(ToString::to_string);
     Err(match error.status() {
         Some(code) => SendError::from_reply(stage, code.into(), &text),
         // The text of this error quotes the server.

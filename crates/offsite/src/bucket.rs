@@ -207,7 +207,8 @@ impl Bucket {
         }
         let tags = tags.iter().map(String::as_str);
         let action = self.location.complete_multipart_upload(Some(&self.credentials), key, id, tags);
-        match self.call(Method::POST, &action, action.clone().body().as_bytes(), JOIN_TIMEOUT).await {
+        let parts = action.clone().body().map_err(|_| unexpected("the tag of an uploaded part"))?;
+        match self.call(Method::POST, &action, parts.as_bytes(), JOIN_TIMEOUT).await {
             Ok(reply) if reply.text.contains("<CompleteMultipartUploadResult") => Ok(()),
             Ok(_) => Err(unexpected("the upload result")),
             // An attempt whose response was lost may have completed the upload.

@@ -246,7 +246,7 @@ pub fn take_request(order: &Order, draw: Draw) -> BalanceRequest {
     let purpose = Purpose::Order(order.number);
     let change = BalanceChange::Take { draw: draw.key.id(order.id), total: draw.amount(), purpose, max_uses };
     let request = order.events.iter().find(|event| event.kind == BalanceEvent::Requested(draw).into());
-    let by = request.map(|event| event.by.clone()).unwrap_or_default();
+    let by = request.map_or_default(|event| event.by.clone());
     BalanceRequest::new(vec![(draw.key.balance, change)], by)
 }
 

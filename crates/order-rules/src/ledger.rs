@@ -57,7 +57,7 @@ impl journal::Operation for Op {}
 pub fn order(RecordedSale { sale, at, mut advances }: RecordedSale, confirmed: bool) -> Order {
     advances.sort_unstable();
     advances.dedup();
-    let mut draws = sale.terms.as_ref().map(|terms| terms.draws.clone()).unwrap_or_default();
+    let mut draws = sale.terms.as_ref().map_or_default(|terms| terms.draws.clone());
     draws.sort_unstable();
     Order {
         id: sale.order,

@@ -172,7 +172,7 @@ impl Facts {
         offer.orders.iter().filter_map(move |order| {
             let matched = self.matched.get(&(order.number, item)).copied().unwrap_or(0);
             let copies = order.open_units(item).checked_sub(order.returned_units(item) + matched)?;
-            Some(Twin { order: order.number, item, copies, kind: twin_kind(line, order, item)? }).filter(|_| copies > 0)
+            (copies > 0).then_some(Twin { order: order.number, item, copies, kind: twin_kind(line, order, item)? })
         })
     }
 }

@@ -92,7 +92,7 @@ pub(crate) fn is_full(error: &sql::Error, database: &Connection) -> bool {
     // SQLite reports only a full disk as such. An exhausted quota is an I/O error without a reason.
     let unwritten = |code| matches!(code, ffi::SQLITE_IOERR_WRITE | ffi::SQLITE_IOERR_SHMSIZE);
     error.sqlite_error_code() == Some(ErrorCode::DiskFull)
-        || error.sqlite_error().is_some_and(|error| unwritten(error.extended_code))
+        || error.sqlite_error().is_some_and(|error| unwritten(error.extended_code.get()))
             && database.path().and_then(|path| Path::new(path).parent()).is_some_and(lacks_room)
 }
 

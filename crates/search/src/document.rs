@@ -144,7 +144,7 @@ impl Document {
             illustrator: state.illustrator.value.clone(),
             edition: state.edition.value.clone(),
             description: state.description.value.clone(),
-            isbn: state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default(),
+            isbn: state.isbn.value.map_or_default(|isbn| isbn.to_string()),
             publisher: state.publisher.value.clone(),
             notes: state.condition_note.value.clone(),
             topic: state.topic.value.clone(),

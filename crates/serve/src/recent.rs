@@ -67,7 +67,7 @@ impl PerSecond {
     fn slot_for_writing(&self, second: u64) -> &AtomicU64 {
         let slot = self.slot(second);
         let emptied = |content| (!is_of(content, second)).then_some(second << VALUE_BITS);
-        let _ = slot.fetch_update(Ordering::Relaxed, Ordering::Relaxed, emptied);
+        let _ = slot.try_update(Ordering::Relaxed, Ordering::Relaxed, emptied);
         slot
     }
 }

@@ -141,7 +141,7 @@ pub(crate) struct Explanation {
 ///
 /// The detail of a client error is not logged, because it may contain input of the client.
 pub fn explain(mut answer: HttpResponse, problem: &Problem) -> HttpResponse {
-    let detail = || Some(problem.detail.clone()).filter(|_| status(problem).is_server_error());
+    let detail = || status(problem).is_server_error().then(|| problem.detail.clone());
     let reason = problem.reason.as_ref().map(|reason| reason.0.clone()).or_else(detail);
     let explanation =
         Explanation { kind: problem.kind.clone(), field: problem.field.clone().map(String::from), reason };

@@ -38,7 +38,7 @@ struct Identity {
 impl Authority {
     fn from_secrets(secrets: &Secrets) -> Self {
         // A machine that has missed a restore has another authority, whichever version it runs.
-        let restore = secrets.restore().map(|restore| restore.to_string()).unwrap_or_default();
+        let restore = secrets.restore().map_or_default(|restore| restore.to_string());
         let seed = blake3::derive_key(KEY_PURPOSE, [secrets.token.expose(), &restore].concat().as_bytes());
         let key = PrivatePkcs8KeyDer::from([PKCS8_HEADER.as_slice(), &seed].concat());
         let key = KeyPair::from_pkcs8_der_and_sign_algo(&key, &PKCS_ED25519).expect("any 32 bytes are an Ed25519 key");

@@ -232,7 +232,7 @@ impl Postgres {
 
     /// Sends the changes that were made so far. After an error here, nothing is committed.
     pub fn send_changes(&self) -> Result<()> {
-        let changes = self.changes.borrow_mut().as_mut().map(std::mem::take).unwrap_or_default();
+        let changes = self.changes.borrow_mut().as_mut().map_or_default(std::mem::take);
         if changes.statements.is_empty() {
             Ok(())
         } else {

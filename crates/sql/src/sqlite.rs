@@ -1,11 +1,11 @@
 //! Queries on SQLite.
 
 use crate::{Data, Result, Row, Rows, Value};
-use rusqlite::types::{ToSql, ToSqlOutput, ValueRef};
+use rusqlite::types::{Assign, ToSql, ValueRef};
 use rusqlite::{CachedStatement, Connection};
 
 impl ToSql for Value<'_> {
-    fn to_sql(&self) -> rusqlite::Result<ToSqlOutput<'_>> {
+    fn to_sql(&self, parameter: Assign<'_>) -> rusqlite::Result<()> {
         let value = match self {
             Value::Int(Some(number)) => ValueRef::Integer(*number),
             Value::Bool(Some(is_true)) => ValueRef::Integer((*is_true).into()),
@@ -13,7 +13,7 @@ impl ToSql for Value<'_> {
             Value::Bytes(Some(bytes)) => ValueRef::Blob(bytes),
             Value::Int(None) | Value::Bool(None) | Value::Text(None) | Value::Bytes(None) => ValueRef::Null,
         };
-        Ok(ToSqlOutput::Borrowed(value))
+        value.to_sql(parameter)
     }
 }
 

@@ -39,7 +39,7 @@ impl Sweep {
     pub fn looked_at(&mut self, last: Option<ItemId>) {
         match (&mut self.under_way, last) {
             (Some((_, after)), Some(last)) => *after = Some(last),
-            (under_way, None) => self.done = under_way.take().map(|(with, _)| with).unwrap_or_default(),
+            (under_way, None) => self.done = under_way.take().map_or_default(|(with, _)| with),
             (None, Some(_)) => (),
         }
     }

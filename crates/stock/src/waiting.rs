@@ -15,7 +15,7 @@ pub(crate) fn held_line<'a>(
     steps: impl Iterator<Item = &'a FulfilmentStep>,
 ) -> Option<SoldLine> {
     if !sale.sale.awaits(line.item) {
-        return Some(line).filter(|_| !sale.sale.buys_gift_card());
+        return (!sale.sale.buys_gift_card()).then_some(line);
     }
     let fills = steps.filter_map(FulfilmentStep::fill).filter(|fill| fill.sale == sale.at && fill.item == line.item);
     let units = fills.map(|fill| fill.total).max()?.min(line.quantity.units());

@@ -340,7 +340,7 @@ fn tax_class_options(desk: &Desk, current: &str) -> Vec<Choice> {
 
 fn values_of(book: ItemState) -> Values {
     let values = [
-        ("isbn", book.isbn.value.map(String::from).unwrap_or_default()),
+        ("isbn", book.isbn.value.map_or_default(String::from)),
         ("sku", book.sku.value),
         ("tax_class", book.tax_class.value.to_string()),
         ("shelf", book.shelf.value),
@@ -348,8 +348,8 @@ fn values_of(book: ItemState) -> Values {
         ("subtitle", book.subtitle.value),
         ("series", book.series.value),
         ("volume", book.volume.value),
-        ("format", book.format.value.map(|format| format.to_string()).unwrap_or_default()),
-        ("published", book.published.value.map(String::from).unwrap_or_default()),
+        ("format", book.format.value.map_or_default(|format| format.to_string())),
+        ("published", book.published.value.map_or_default(String::from)),
         ("condition", book.condition.value.to_string()),
         ("condition_note", book.condition_note.value),
         ("authors", book.authors.value),
@@ -358,13 +358,13 @@ fn values_of(book: ItemState) -> Values {
         ("edition", book.edition.value),
         ("supply", book.supply.value),
         ("manufacturer_contact", book.manufacturer.value),
-        ("expected", book.expected.value.map(|day| day.to_string()).unwrap_or_default()),
-        ("on_sale", book.on_sale.value.map(|day| day.to_string()).unwrap_or_default()),
+        ("expected", book.expected.value.map_or_default(|day| day.to_string())),
+        ("on_sale", book.on_sale.value.map_or_default(|day| day.to_string())),
         ("stock_only", if book.stock_only.value { "yes" } else { "" }.into()),
         ("unfixed_price", if book.unfixed_price.value { "yes" } else { "" }.into()),
         ("topic", text::desk_topic(&book.topic.value).to_owned()),
         ("publisher", book.publisher.value),
-        ("year", book.year.value.map(|year| year.to_string()).unwrap_or_default()),
+        ("year", book.year.value.map_or_default(|year| year.to_string())),
         ("language", book.language.value),
         ("description", book.description.value),
     ];

@@ -167,7 +167,7 @@ impl ListView {
         let link = |(show, label)| FilterLink {
             href: Self { show, page: None, ..self.clone() }.href(),
             label,
-            total: list.total(show).map(|total| texts.number(total)).unwrap_or_default(),
+            total: list.total(show).map_or_default(|total| texts.number(total)),
             is_current: show == self.show,
         };
         let filters = [

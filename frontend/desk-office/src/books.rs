@@ -228,7 +228,7 @@ pub(super) async fn change(
             show_again(&desk, id, Problem { detail: detail.into(), ..problem }, None).await
         }
         Err(problem) => {
-            let key = Some(sent.key).filter(|_| problem.kind != ProblemKind::Missing);
+            let key = (problem.kind != ProblemKind::Missing).then_some(sent.key);
             let typed =
                 Typed { what: sent.what, value: sent.value, key, price_to_confirm: unconfirmed.map(|(_, new)| new) };
             show_again(&desk, id, problem, Some(typed)).await

@@ -82,7 +82,7 @@ fn books(desk: &Desk, scope: &Scope) -> Result<SaleBooks, Problem> {
 
 /// The number of books for the progress bar; 0 if it is unknown.
 async fn estimated_books(desk: &Desk, books: &SaleBooks) -> u64 {
-    let counts = desk.shop.books.browse.topics().await.map(|found| found.value).unwrap_or_default();
+    let counts = desk.shop.books.browse.topics().await.map_or_default(|found| found.value);
     let counts = counts.iter();
     match books {
         SaleBooks::All => counts.map(|count| count.titles).sum(),

@@ -125,7 +125,7 @@ fn page(desk: &Desk, book: String, item: Option<ItemId>) -> ChangesPage {
 }
 
 fn number(item: Option<ItemId>) -> String {
-    item.map(|item| item.to_string()).unwrap_or_default()
+    item.map_or_default(|item| item.to_string())
 }
 
 /// Formats the number of an order, which may be unknown.

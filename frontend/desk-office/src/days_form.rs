@@ -10,7 +10,7 @@ const FIRST: &str = "first_day";
 const LAST: &str = "last_day";
 
 pub(crate) fn day_text(day: Option<Date>) -> String {
-    day.map(|day| day.to_string()).unwrap_or_default()
+    day.map_or_default(|day| day.to_string())
 }
 
 /// Reads both days. The last one must not be before `earliest`.

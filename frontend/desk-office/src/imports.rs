@@ -97,7 +97,7 @@ fn href(catalog: &str, id: Uuid) -> String {
 
 /// Returns the content of a new form.
 fn new_form(desk: &Desk) -> ImportOptions {
-    let country = desk.settings().country().map(|country| country.to_string()).unwrap_or_default();
+    let country = desk.settings().country().map_or_default(|country| country.to_string());
     ImportOptions { by: desk.who().clone(), country, check_only: true, ..ImportOptions::default() }
 }
 
@@ -194,7 +194,7 @@ pub(super) async fn import_again(
     AdministratorForm(desk, form): AdministratorForm<BTreeMap<String, String>>,
     place: Path<(String, String)>,
 ) -> PageResult {
-    let value = |name: &str| form.get(name).map(String::as_str).unwrap_or_default();
+    let value = |name: &str| form.get(name).map_or_default(String::as_str);
     let (catalog, id) = parse_place(&desk, &place)?;
     let status = desk.shop.books.imports.status(catalog, id).await.map_err(|problem| back(&desk, problem))?;
     let has_columns = form.keys().any(|name| name.starts_with("column-"));

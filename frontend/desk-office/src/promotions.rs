@@ -254,7 +254,7 @@ impl<'a> PromotionEditor<'a> {
         by: &OperatorName,
     ) -> Result<HttpResponse, Problem> {
         let books = self.desk.shop.stock.inventory.set_promotions(changes, by).await?;
-        let undo = Undo::new(&self.books, &books).map(|undo| format!("&undo={undo}")).unwrap_or_default();
+        let undo = Undo::new(&self.books, &books).map_or_default(|undo| format!("&undo={undo}"));
         Ok(see_other(&format!("{}&done={done}&count={}{undo}", self.href(), books.len())))
     }
 

@@ -40,7 +40,7 @@ pub(crate) fn scope_name(desk: &Desk, scope: &Scope) -> String {
 
 pub(crate) async fn scope_choices(desk: &Desk, selected: &str) -> Vec<ChoiceGroup> {
     let words = desk.texts.desk_discounts();
-    let counts = desk.shop.books.browse.topics().await.map(|found| found.value).unwrap_or_default();
+    let counts = desk.shop.books.browse.topics().await.map_or_default(|found| found.value);
     let paths = topic::with_parents(counts.iter().map(|count| (count.topic.as_str(), count.titles)));
     let topics = paths.into_iter().filter(|(path, _)| !text::desk_topic(path).is_empty());
     let topics: Vec<Scope> = topics.map(|(path, _)| Scope::Topic(path.into())).collect();

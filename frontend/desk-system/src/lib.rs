@@ -61,7 +61,7 @@ impl System {
 
     /// Returns the routes that only a demo has.
     pub fn demo_endpoints(&self) -> Vec<Endpoint> {
-        self.demo.as_ref().map(|_| demo::endpoints()).unwrap_or_default()
+        self.demo.as_ref().map_or_default(|_| demo::endpoints())
     }
 
     /// Starts to record the history, as long as the frontend runs.

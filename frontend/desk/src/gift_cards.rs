@@ -129,7 +129,7 @@ impl CardsPage {
         let has_older = cards.len() > PAGE_SIZE as usize;
         cards.truncate(PAGE_SIZE as usize);
         let older = cards.last().filter(|_| has_older).and_then(|last| {
-            let ending = query.ending.map(|ending| format!("&ending={ending}")).unwrap_or_default();
+            let ending = query.ending.map_or_default(|ending| format!("&ending={ending}"));
             Some(format!("{PATH}?before_ms={}&before={}{ending}", last.balance.issue?.0, last.id))
         });
         let origin = |origin: CardOrigin| {

@@ -58,7 +58,7 @@ where
 
 /// Returns the address of a request that can be repeated by a link.
 pub(crate) fn own_address(request: &HttpRequest) -> Option<&str> {
-    Some(request.uri().path_and_query()?.as_str()).filter(|_| request.method().is_safe())
+    request.method().is_safe().then_some(request.uri().path_and_query()?.as_str())
 }
 
 /// Returns the page of the desk from which the request came.

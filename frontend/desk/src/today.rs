@@ -105,7 +105,7 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         let link = Some(Link::new(format!("/desk/books/{}", book.id()), texts.desk_scan().open_book()));
         alarms.push(Alarm { text: texts.desk_waiting().promise_overdue(&book.state().title.value), link });
     }
-    let till = till.map(|state| crate::till::Status::new(&desk, &state)).unwrap_or_default();
+    let till = till.map_or_default(|state| crate::till::Status::new(&desk, &state));
     let words = texts.desk_till();
     if till.is_unfinished {
         alarms.push(Alarm {

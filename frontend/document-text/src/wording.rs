@@ -65,8 +65,8 @@ impl Wording<'_> {
             language: texts.language.tag().into(),
             paper: paper(self.settings.country()),
             shop: self.settings.name().into(),
-            logo: self.settings.logo().map(|logo| logo.to_string()).unwrap_or_default(),
-            accent: self.settings.accent().map(|accent| accent.on_light().to_string()).unwrap_or_default(),
+            logo: self.settings.logo().map_or_default(|logo| logo.to_string()),
+            accent: self.settings.accent().map_or_default(|accent| accent.on_light().to_string()),
             contact: join([self.website(), self.settings.text(Setting::Phone)], "\n"),
             sender: self.sender(&taxes),
             number_label: if self.is_invoice() { words.invoice_number() } else { words.number() }.into(),
@@ -102,7 +102,7 @@ impl Wording<'_> {
 
     fn rate(&self, tax: Option<Tax>) -> String {
         let tax = tax.filter(|_| self.shows_rates());
-        tax.map(|tax| self.texts().documents().percent(self.texts().percent(tax.rate))).unwrap_or_default()
+        tax.map_or_default(|tax| self.texts().documents().percent(self.texts().percent(tax.rate)))
     }
 
     /// A shop without rates names no tax, and a small business only says why.
@@ -189,7 +189,7 @@ impl Wording<'_> {
         let sign = if self.is_invoice() { 1 } else { -1 };
         let units = line.quantity.units();
         let regular = line.regular.map(|regular| self.money(regular.price().cents().into()));
-        let regular = regular.map(|price| texts.discounts().regular_price(price)).unwrap_or_default();
+        let regular = regular.map_or_default(|price| texts.discounts().regular_price(price));
         Row {
             item: texts.sold_title(self.order, line.item),
             detail: join([texts.authors(&details.authors).as_str(), &number, &regular], " · "),

@@ -333,7 +333,7 @@ impl Alarms {
 
     fn settings(&self) -> AlarmSettings {
         let roster = self.config.roster().filter(|_| !self.shop.settings.current().is_rehearsal());
-        roster.map(|roster| roster.alarms().clone()).unwrap_or_default()
+        roster.map_or_default(|roster| roster.alarms().clone())
     }
 
     fn after_ms(&self) -> u64 {

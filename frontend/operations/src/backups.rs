@@ -217,7 +217,7 @@ impl Backups {
     }
 
     fn settings(&self) -> BackupSettings {
-        self.config.roster().map(|roster| roster.backups().clone()).unwrap_or_default()
+        self.config.roster().map_or_default(|roster| roster.backups().clone())
     }
 
     fn directory(&self) -> BackupDirectory {

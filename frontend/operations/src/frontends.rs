@@ -53,7 +53,7 @@ impl Frontends {
         let mut changes = self.config.changes();
         while changes.changed().await.is_ok() {
             let roster = self.config.roster();
-            let members = others(&self.config, roster.as_deref().map(Roster::members).unwrap_or_default());
+            let members = others(&self.config, roster.as_deref().map_or_default(Roster::members));
             if self.others.borrow().members() != members {
                 self.others.send_replace(Fleet::watch(self.caller.clone(), members));
             }

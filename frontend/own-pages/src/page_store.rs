@@ -119,7 +119,7 @@ impl State {
         // Until the pages are read, nothing tells whether staff have replaced what the settings say.
         let settings = if self.is_loaded { settings } else { &ShopSettings::default() };
         let built_in = [PageId::picks(), PageId::about()].map(|id| {
-            let slots = self.pages.get(&id).map(|stored| stored.page.slots.clone()).unwrap_or_default();
+            let slots = self.pages.get(&id).map_or_default(|stored| stored.page.slots.clone());
             Arc::new(Page::new(id.clone(), with_settings(&id, slots, settings)))
         });
         let others = self.pages.values().map(|stored| Arc::clone(&stored.page));

@@ -74,7 +74,7 @@ impl RateLimiter {
         let full_at = self.full_at.get_with(self.hasher.hash_one(key), Arc::default);
         let latest = steady_ms + (self.burst - 1) * self.every_ms;
         let advance = |full_at: u64| (full_at <= latest).then(|| full_at.max(steady_ms) + self.every_ms);
-        match full_at.fetch_update(Ordering::Relaxed, Ordering::Relaxed, advance) {
+        match full_at.try_update(Ordering::Relaxed, Ordering::Relaxed, advance) {
             Ok(_) => Ok(()),
             Err(full_at) => {
                 let seconds = u16::try_from((full_at - latest).div_ceil(1000)).unwrap_or(u16::MAX);
@@ -96,7 +96,7 @@ impl RateLimiter {
         if let Some(full_at) = self.full_at.get(&self.hasher.hash_one(key)) {
             let earlier = |full_at: u64| Some(full_at.saturating_sub(self.every_ms));
             // The closure always returns `Some`.
-            let _ = full_at.fetch_update(Ordering::Relaxed, Ordering::Relaxed, earlier);
+            let _ = full_at.try_update(Ordering::Relaxed, Ordering::Relaxed, earlier);
         }
     }
 }

@@ -114,7 +114,7 @@ mod tests {
     fn send(opened: Option<Fields<'_>>, stored: Fields<'_>, sent: Fields<'_>) -> Draft {
         let cipher = SettingsCipher::new("secret");
         let page = opened.map(|opened| Draft::new(&cipher, &texts(opened), &SettingsForm::default()));
-        let baseline = page.map(|page| page.baseline).unwrap_or_default();
+        let baseline = page.map_or_default(|page| page.baseline);
         Draft::new(&cipher, &texts(stored), &SettingsForm { texts: texts(sent), baseline, removals: BTreeSet::new() })
     }
 

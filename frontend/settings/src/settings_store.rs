@@ -206,7 +206,7 @@ impl SettingsStore {
 
     /// Applies a form to the last known settings, without saving it.
     pub fn draft(&self, form: &SettingsForm) -> Draft {
-        let stored = self.contents().map(|table| record::texts(&table, &self.cipher)).unwrap_or_default();
+        let stored = self.contents().map_or_default(|table| record::texts(&table, &self.cipher));
         Draft::new(&self.cipher, &stored, form)
     }
 

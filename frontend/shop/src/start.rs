@@ -112,7 +112,7 @@ impl Shop {
         let sourcing = Sourcing::new(Arc::clone(&settings));
         let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
         // All frontends have to name the same address to the provider.
-        let default_url = config.frontends.first().map(Member::url).unwrap_or_default();
+        let default_url = config.frontends.first().map_or_default(Member::url);
         let stripe_api = if is_rehearsal { StripeApi::disconnected() } else { config.stripe_api };
         let payments =
             Arc::new(Payments::new(stripe_api, Arc::clone(&settings), Arc::clone(&currency), default_url, secret));

@@ -158,7 +158,7 @@ mod tests {
         one.edit_as(1, |edit| edit.put(&TEXT, "terms", &longest_text())).expect("room");
         other.edit_as(2, |edit| edit.put(&TEXT, "terms", &"short".into())).expect("room");
         one.merge(&other);
-        assert!(one.get(&TEXT, "terms").as_deref() == Some("short"));
+        assert_eq!(one.get(&TEXT, "terms").as_deref(), Some("short"));
     }
 
     #[test]
@@ -169,7 +169,7 @@ mod tests {
             table
         };
         let start = with_text(&Contents::default(), 1, &longest_text());
-        assert!(start.versions()["text"] == [longest_text()]);
+        assert_eq!(start.versions()["text"], [longest_text()]);
         let mut merged = with_text(&start, 3, "Bo's");
         merged.merge(&with_text(&start, 2, "Ann's"));
         assert_eq!(merged.versions()["text"], ["Bo's", "Ann's"]);

@@ -86,7 +86,7 @@ pub(crate) async fn member(shop: &Shop, request: &HttpRequest) -> Result<Option<
 }
 
 pub(crate) fn in_cookie(shop: &Shop, request: &HttpRequest) -> ListCookie {
-    request.cookie(LISTS_COOKIE).map(|cookie| shop.people.signer.open_lists(cookie)).unwrap_or_default()
+    request.cookie(LISTS_COOKIE).map_or_default(|cookie| shop.people.signer.open_lists(cookie))
 }
 
 fn of_guest(shop: &Shop, request: &HttpRequest, change: &Change) -> Changed {

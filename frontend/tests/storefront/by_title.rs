@@ -91,7 +91,7 @@ async fn adding_to_a_cart_keeps_its_books_and_returns_its_versions() {
     let second = second.json();
     assert_eq!((&first["user"]["cart"][FIRST], &second["user"]["cart"][FIRST]), (&json!(2), &json!(3)));
     assert_eq!((&second["user"]["userid"], &second["validation_code"]), (&json!(id), &json!(200)));
-    assert!(first["user"]["context"] != second["user"]["context"]);
+    assert_ne!(first["user"]["context"], second["user"]["context"]);
     let shown = ada.calls(Method::GET, "/user?email=ada@example.org", None).await;
     assert_eq!(shown.json()["user"], second["user"]);
 }

@@ -119,14 +119,10 @@ async fn with_a_limit_the_next_part_is_behind_a_link_and_the_body_keeps_its_shap
             assert!(items.len() <= 3);
             ids.extend(items.iter().map(|item| item["id"].as_u64().expect("a number")));
             let link = answer.header("link");
-            next = link
-                .strip_prefix('<')
-                .and_then(|link| link.split_once('>'))
-                .map(|(path, rest)| {
-                    assert_eq!(rest, "; rel=\"next\"");
-                    path.to_owned()
-                })
-                .unwrap_or_default();
+            next = link.strip_prefix('<').and_then(|link| link.split_once('>')).map_or_default(|(path, rest)| {
+                assert_eq!(rest, "; rel=\"next\"");
+                path.to_owned()
+            });
         }
         assert_eq!(ids, [1, 2, 3, 4, 5, 6, 7], "{start}");
     }

@@ -68,7 +68,7 @@ async fn account(shop: &Shop, key: usize, value: u8) -> StaffAccount {
 /// Gives a record a value, or deletes it.
 async fn write(shop: &Shop, kind: Kind, key: usize, value: Option<u8>) {
     let by: &OperatorName = &parse("Ann");
-    let text = value.map(|value| value.to_string()).unwrap_or_default();
+    let text = value.map_or_default(|value| value.to_string());
     match kind {
         Kind::Code => {
             let name = parse(name(key));
@@ -186,7 +186,8 @@ async fn edit_in_turn(seed: u64, rounds: usize, restarts: u128) {
             if round > 0 && random.random_bool(0.25) {
                 continue;
             }
-            let value = Some(random.random_range(1..=90)).filter(|_| round == 0 || random.random_bool(0.6));
+            let value = random.random_range(1..=90);
+            let value = (round == 0 || random.random_bool(0.6)).then_some(value);
             let replica = &mut replicas[random.random_range(0..3)];
             stage.world.set_objects(replica);
             write(&stage.shops[random.random_range(0..2)], kind, key, value).await;

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use tempfile::TempDir;
 
-const NODE_HINT: &str = "Node.js is installed (Debian: apt-get install nodejs)";
+const NODE_HINT: &str = "Node.js 26 or later is installed (https://nodejs.org)";
 
 const TWIN: &str = include_str!("../../static/crdt.js");
 const CHECK: &str = include_str!("vectors.mjs");

@@ -42,7 +42,7 @@ pub(crate) const fn one_or_other(number: u64) -> PluralCategory {
 pub(crate) fn select<T: Clone + Default>(language: Language, forms: &[(PluralCategory, T)], number: u64) -> T {
     let required = language.plural_category(number);
     let form = forms.iter().find(|(category, _)| *category == required);
-    form.map(|(_, form)| form.clone()).unwrap_or_default()
+    form.map_or_default(|(_, form)| form.clone())
 }
 
 /// A text that depends on a number, which replaces `{n}`. As JSON, it is an object with its [forms](Self::forms).

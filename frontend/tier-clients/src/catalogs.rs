@@ -156,7 +156,7 @@ impl Catalogs {
         after: Option<ItemId>,
         limit: usize,
     ) -> Result<Vec<ItemState>, CatalogsError> {
-        let of_topic = topic.map(|topic| format!("&topic={}&below={below}", encoded(topic))).unwrap_or_default();
+        let of_topic = topic.map_or_default(|topic| format!("&topic={}&below={below}", encoded(topic)));
         self.get(&paged(format!("{}?limit={limit}{of_topic}", paths::BOOKS), after)).await
     }
 

@@ -69,13 +69,13 @@ pub struct AddressForm {
 impl AddressForm {
     /// Fills the fields with an address.
     pub fn from_address(address: &Address) -> Self {
-        let region = address.region.clone().map(String::from).unwrap_or_default();
+        let region = address.region.clone().map_or_default(String::from);
         let (city, region) = city_and_region(Some(address.country), address.city.as_str(), &region);
         Self {
             country: address.country.into(),
             street: address.street.as_str().replace('\n', ", "),
-            line2: address.line2.clone().map(String::from).unwrap_or_default(),
-            postal_code: address.postal_code.clone().map(String::from).unwrap_or_default(),
+            line2: address.line2.clone().map_or_default(String::from),
+            postal_code: address.postal_code.clone().map_or_default(String::from),
             city: city.into(),
             region: region.into(),
         }
@@ -173,10 +173,7 @@ impl AddressForm {
         let choice = |country: &Country| Choice::new(country.to_string(), countries::name(*country, texts.language));
         let mut fields = vec![Field {
             autocomplete: kind.autocomplete("country"),
-            control: Control::from_choices(
-                offered.iter().map(choice).collect(),
-                &country.map(String::from).unwrap_or_default(),
-            ),
+            control: Control::from_choices(offered.iter().map(choice).collect(), &country.map_or_default(String::from)),
             ..Field::new(kind.country_name(), texts.addresses().country())
         }];
         let (city, region) = city_and_region(country, &self.city, &self.region);
@@ -245,7 +242,7 @@ fn city_and_region<'a>(country: Option<Country>, city: &'a str, region: &'a str)
 }
 
 fn region_choices(texts: Texts, country: Option<Country>) -> Vec<Choice> {
-    let regions = country.map(regions).unwrap_or_default();
+    let regions = country.map_or_default(regions);
     let nothing = (!regions.is_empty()).then_some(("", texts.addresses().choose()));
     nothing.iter().chain(regions).map(|(code, name)| Choice::new(*code, *name)).collect()
 }

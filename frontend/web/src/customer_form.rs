@@ -89,15 +89,15 @@ impl CustomerForm {
             name: customer.name.as_str().into(),
             email: customer.email_text().into(),
             confirmed_email: String::new(),
-            phone: customer.phone.clone().map(String::from).unwrap_or_default(),
-            company: customer.company.clone().map(String::from).unwrap_or_default(),
-            vat_number: customer.vat_number.clone().map(String::from).unwrap_or_default(),
-            purchase_order: customer.purchase_order.clone().map(String::from).unwrap_or_default(),
-            delivery_name: customer.delivery_name.clone().map(String::from).unwrap_or_default(),
-            delivery: customer.address.as_ref().map(AddressForm::from_address).unwrap_or_default(),
+            phone: customer.phone.clone().map_or_default(String::from),
+            company: customer.company.clone().map_or_default(String::from),
+            vat_number: customer.vat_number.clone().map_or_default(String::from),
+            purchase_order: customer.purchase_order.clone().map_or_default(String::from),
+            delivery_name: customer.delivery_name.clone().map_or_default(String::from),
+            delivery: customer.address.as_ref().map_or_default(AddressForm::from_address),
             has_billing: if customer.billing_address.is_some() { "yes".into() } else { String::new() },
-            billing_name: customer.billing_name.clone().map(String::from).unwrap_or_default(),
-            billing: customer.billing_address.as_ref().map(AddressForm::from_address).unwrap_or_default(),
+            billing_name: customer.billing_name.clone().map_or_default(String::from),
+            billing: customer.billing_address.as_ref().map_or_default(AddressForm::from_address),
         }
     }
 

@@ -97,7 +97,7 @@ impl PageRefusal {
     /// Adds a link that reloads the page at `href`, if the error is temporary (503).
     #[must_use]
     pub fn of_page(mut self, href: &'static str) -> Self {
-        self.reload = Some(href).filter(|_| self.problem.status == 503);
+        self.reload = (self.problem.status == 503).then_some(href);
         self
     }
 

@@ -20,7 +20,7 @@ impl Fields {
     pub fn new(texts: Texts, fields: Vec<Field>, errors: &[Error]) -> Self {
         let with_error = |field: Field| {
             let error = errors.iter().find(|error| error.field == field.name);
-            Field { error: error.map(|error| error.text.clone()).unwrap_or_default(), ..field }
+            Field { error: error.map_or_default(|error| error.text.clone()), ..field }
         };
         Self { texts, rows: fields.into_iter().map(with_error).collect() }
     }

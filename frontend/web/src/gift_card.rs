@@ -61,8 +61,7 @@ impl PrintedCard {
         let (texts, settings) = (visitor::texts(request), shop.settings.current());
         let words = texts.gift_cards();
         let title = if self.origin == CardOrigin::StoreCredit { words.store_credit() } else { words.gift_card() };
-        let (recipient, message) =
-            self.buyer.map(|buyer| (buyer.delivery_name, buyer.gift_message)).unwrap_or_default();
+        let (recipient, message) = self.buyer.map_or_default(|buyer| (buyer.delivery_name, buyer.gift_message));
         let url = Some(settings.url().to_owned()).filter(|url| !url.is_empty()).or_else(|| visitor::origin(request));
         let address = settings.address().collect::<Vec<_>>().join(", ");
         let page = CardPage {

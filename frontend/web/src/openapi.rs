@@ -251,12 +251,12 @@ impl Described {
     fn add_response(self, status: u16, description: &str, media: &str, content: Content) -> Self {
         let mut answer = ResponseBuilder::new().description(description).content(media, content);
         if status == 201 {
-            let address = HeaderBuilder::new().schema(String::schema()).description(Some("The new address."));
+            let address = HeaderBuilder::new().schema(Some(String::schema())).description(Some("The new address."));
             answer = answer.header("Location", address.build());
         }
         if matches!(status, 429 | 503 | 507) {
             let seconds =
-                HeaderBuilder::new().schema(whole(1, 60)).description(Some("Seconds until the next attempt."));
+                HeaderBuilder::new().schema(Some(whole(1, 60))).description(Some("Seconds until the next attempt."));
             answer = answer.header("Retry-After", seconds.build());
         }
         Self(self.0.response(status.to_string(), answer.build()))

@@ -73,12 +73,12 @@ impl Frame {
     /// Returns the frame of a page with this title, in the visitor's language.
     pub fn titled(request: &HttpRequest, what: impl fmt::Display) -> Self {
         let here = request.uri().path_and_query().filter(|_| visitor::only_language(request).is_none());
-        let here = here.map(ToString::to_string).unwrap_or_default();
+        let here = here.map_or_default(ToString::to_string);
         let services = request.app_data::<Data<Shop>>();
-        let shop = services.map(|shop| shop.settings.current()).unwrap_or_default();
+        let shop = services.map_or_default(|shop| shop.settings.current());
         let has_topics = !services.is_some_and(|shop| shop.books.browse.has_no_topics());
         let has_promotion = services.is_some_and(|shop| shop.books.browse.has_promotion());
-        let site = services.map(|shop| shop.pages.current()).unwrap_or_default();
+        let site = services.map_or_default(|shop| shop.pages.current());
         let has_saved_code = request.query_string() == CODE_SAVED;
         let title = format!("{what} · {}", shop.name());
         Self {
@@ -124,7 +124,7 @@ impl Frame {
     /// session's cookie, so that no page waits for the cart tier.
     #[must_use]
     pub fn with_session(mut self, shop: &Shop, session: &Session) -> Self {
-        self.in_cart = session.in_cart().filter(|units| *units > 0).map(format_units).unwrap_or_default();
+        self.in_cart = session.in_cart().filter(|units| *units > 0).map_or_default(format_units);
         self.member = Some(session.member().is_some());
         self.carts = shop.buying.carts.are_enabled();
         if self.carts {

@@ -188,7 +188,7 @@ impl File {
 
 fn address(name: &str) -> String {
     // Every test of a page fails if the name is not in `FILES`.
-    SERVED.iter().find(|file| file.name == name).map(|file| file.href.clone()).unwrap_or_default()
+    SERVED.iter().find(|file| file.name == name).map_or_default(|file| file.href.clone())
 }
 
 fn href(name: &str, content: &[u8]) -> String {
@@ -274,7 +274,7 @@ async fn icon(shop: Data<Shop>) -> HttpResponse {
 /// Returns `robots.txt`. It names the sitemap, which needs an absolute address, if the request has the shop's origin.
 async fn robots(request: HttpRequest) -> HttpResponse {
     let media = (CONTENT_TYPE, "text/plain; charset=utf-8");
-    let map = visitor::origin(&request).map(|origin| format!("\nSitemap: {origin}/sitemap.xml\n")).unwrap_or_default();
+    let map = visitor::origin(&request).map_or_default(|origin| format!("\nSitemap: {origin}/sitemap.xml\n"));
     let mut answer = HttpResponse::Ok();
     answer
         .insert_header(media)

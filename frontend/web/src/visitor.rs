@@ -158,7 +158,7 @@ fn shared_addresses(request: &HttpRequest) -> Option<&Arc<SharedAddresses>> {
 
 /// Returns the versions that the visitor has seen; none for a visitor without a session.
 pub fn seen(request: &HttpRequest, signer: &Signer) -> Seen {
-    session(request, signer).map(|session| session.seen).unwrap_or_default()
+    session(request, signer).map_or_default(|session| session.seen)
 }
 
 /// Returns the visitor's session, or a new one.

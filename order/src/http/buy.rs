@@ -48,7 +48,7 @@ async fn bought(
     let buyer = Buyer::default();
     let order = OrderId::from_key(app.namespace, &buyer, key);
     let purchase = Purchase {
-        request_id: request_id::current().map(|id| id.to_string()).unwrap_or_default(),
+        request_id: request_id::current().map_or_default(|id| id.to_string()),
         ..Purchase::new(order, buyer, Basket::single(item, params.quantity()?))
     };
     let outcome = serve::expiry::within_request(request, app.coordinator.buy_quickly_or_patiently(purchase)).await;

@@ -236,5 +236,5 @@ async fn definite_answer(request: reqwest::RequestBuilder) -> Option<(bool, Valu
     let response = request.timeout(REQUEST_TIMEOUT).send().await.ok()?;
     let status = response.status();
     let is_definite = status.is_success() || status.as_u16() == 409;
-    Some((status.is_success(), response.json().await.ok()?)).filter(|_| is_definite)
+    is_definite.then_some((status.is_success(), response.json().await.ok()?))
 }

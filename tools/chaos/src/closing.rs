@@ -163,7 +163,7 @@ impl Shop {
     pub(crate) async fn books(&self, replica: Replica) -> Result<Vec<ItemState>, ChaosError> {
         let mut books: Vec<ItemState> = Vec::new();
         loop {
-            let after = books.last().map(|book| format!("&after={}", book.id)).unwrap_or_default();
+            let after = books.last().map_or_default(|book| format!("&after={}", book.id));
             let text = self.get(replica, &format!("{}?limit={PAGE_SIZE}{after}", paths::BOOKS)).await?;
             let page: Vec<ItemState> = serde_json::from_str(&text).during(format!("reading the books of {replica}"))?;
             let is_last = page.len() < PAGE_SIZE;

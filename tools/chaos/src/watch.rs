@@ -105,7 +105,7 @@ pub(crate) async fn tells(progress: Progress, run_context: &RunContext, plan: &[
         line
     });
     let (mut read, mut all) = (0, Tally::default());
-    for second in 1.. {
+    for second in 1..=u64::MAX {
         tokio::time::sleep_until((run_context.began + Duration::from_secs(second)).into()).await;
         let before = all;
         run_context.ledger.since(read, |entries| {
@@ -126,7 +126,7 @@ pub(crate) async fn tells(progress: Progress, run_context: &RunContext, plan: &[
 fn words(run_context: &RunContext, plan: &[TimedFault], looks: &Looks, all: Tally, bought: u64) -> String {
     let now = run_context.now_ms();
     let looks = looks.lock().unwrap_or_else(PoisonError::into_inner);
-    let ready = looks.last().map(|(_, ready)| ready.clone()).unwrap_or_default();
+    let ready = looks.last().map_or_default(|(_, ready)| ready.clone());
     drop(looks);
     let away: Vec<&str> = Replica::ALL.iter().filter(|at| !ready.contains(at)).map(|at| at.as_str()).collect();
     let up = if away.is_empty() { "all ready".to_owned() } else { format!("not ready: {}", away.join(" ")) };

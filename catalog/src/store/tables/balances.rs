@@ -70,7 +70,7 @@ pub(crate) fn cards(from: &dyn Data, query: CardQuery) -> sql::Result<Vec<CardHi
         CardQuery::Latest { ending, before, limit } => {
             let (before_ms, before_id) =
                 before.map_or((i64::MAX, String::new()), |(ms, id)| (signed(ms), id.to_string()));
-            let ending = ending.map(String::from).unwrap_or_default();
+            let ending = ending.map_or_default(String::from);
             all(from, CARDS, (before_ms, before_id, ending, limit.min(CardQuery::MAX_CARDS)), balance)?
         }
     };
@@ -91,7 +91,7 @@ pub(crate) fn overdrawn_cards(from: &dyn Data) -> sql::Result<u64> {
 }
 
 fn entry_row(&BalanceRow { balance, draw, at }: &BalanceRow) -> (String, String, String, u64) {
-    (balance.to_string(), draw.map(|draw| draw.0.to_string()).unwrap_or_default(), at.actor.to_string(), at.seq)
+    (balance.to_string(), draw.map_or_default(|draw| draw.0.to_string()), at.actor.to_string(), at.seq)
 }
 
 /// Saves the changes of a batch. The same transaction writes the entries that the rows refer to.
@@ -99,7 +99,7 @@ pub(super) fn write(to: &dyn Data, shelf: &Shelf) -> sql::Result<()> {
     let changed: BTreeSet<BalanceId> = shelf.new_balance_rows().iter().map(|row| row.balance).collect();
     let row = |id: BalanceId| {
         let state = shelf.balances().balance(id);
-        let ending = state.card().map(|card| card.ending.to_string()).unwrap_or_default();
+        let ending = state.card().map_or_default(|card| card.ending.to_string());
         let opened_ms = state.issue.map(|(at_ms, _)| signed(at_ms));
         (id.to_string(), opened_ms, ending, state.is_overdrawn() && !state.is_blocked, json(&state))
     };

@@ -40,7 +40,7 @@ pub(crate) fn cover(from: &dyn Data, hash: Hash) -> sql::Result<Option<Vec<u8>>>
 
 /// At most `most` covers without bytes after `after`, by hash.
 pub(crate) fn missing_covers(from: &dyn Data, after: Option<Hash>, most: u32) -> sql::Result<Vec<Hash>> {
-    let after = after.map(|hash| hash.to_string()).unwrap_or_default();
+    let after = after.map_or_default(|hash| hash.to_string());
     all(from, MISSING, (after, most), |row| parsed(row, "hash"))
 }
 

@@ -28,7 +28,7 @@ pub(super) const STATEMENTS: &[&str] = &[SET, BY_ISBN, BY_SKU, BY_LOWER_SKU, BY_
 
 /// The row of a book with a title.
 pub(super) fn row(state: &ItemState) -> (u32, String, &str, &str) {
-    let isbn = state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default();
+    let isbn = state.isbn.value.map_or_default(|isbn| isbn.to_string());
     (state.id.0, isbn, &state.sku.value, &state.handle.value)
 }
 

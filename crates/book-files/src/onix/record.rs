@@ -249,7 +249,7 @@ fn publisher(record: &Element) -> String {
     let publisher = by_code(&publishers, "PublishingRole", &["01"]).or(publishers.first().copied());
     let imprints = record.at(&["PublishingDetail", "Imprint"]).into_iter().map(|imprint| imprint.says("ImprintName"));
     let mut names = publisher.map(|publisher| publisher.says("PublisherName")).into_iter().chain(imprints);
-    names.find(|name| !name.is_empty()).map(text::unescaped_line).unwrap_or_default()
+    names.find(|name| !name.is_empty()).map_or_default(text::unescaped_line)
 }
 
 /// The publishing date with the first of these roles of list 163 that the record has.

@@ -43,9 +43,9 @@ pub(super) fn series(record: &Element) -> (String, String) {
     let own = parts(own_title(record));
     let in_own_title = by_code(&own, "TitleElementLevel", &[COLLECTION]).filter(|_| own.len() > 1);
     let named = by_code(&of_collection, "TitleElementLevel", &[COLLECTION]).or(of_collection.first().copied());
-    let name = named.or(in_own_title).map(name_of).unwrap_or_default();
+    let name = named.or(in_own_title).map_or_default(name_of);
 
-    let sequences = collection.map(|collection| collection.at(&["CollectionSequence"])).unwrap_or_default();
+    let sequences = collection.map_or_default(|collection| collection.at(&["CollectionSequence"]));
     // List 197: the order of the titles, of publication, and of the story.
     let sequence = by_code(&sequences, "CollectionSequenceType", &["02", "03", "04"]);
     let mut numbers = of_collection
@@ -67,7 +67,7 @@ fn main_title<'a>(titles: &[&'a Element]) -> Option<&'a Element> {
 
 /// How the publisher wants the whole title to be shown.
 fn statement(record: &Element) -> String {
-    own_title(record).map(|title| line(title, "TitleStatement")).unwrap_or_default()
+    own_title(record).map_or_default(|title| line(title, "TitleStatement"))
 }
 
 fn parts(title: Option<&Element>) -> Vec<&Element> {

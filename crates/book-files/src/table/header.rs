@@ -9,7 +9,7 @@ pub(super) const MAX_HEAD: usize = 64 * 1024;
 /// Maximum rows in which the header is searched.
 pub(crate) const MAX_ROWS: usize = 30;
 /// The delimiters, the usual one first.
-pub(crate) const DELIMITERS: [u8; 4] = [b',', b';', b'\t', b'|'];
+pub(crate) const DELIMITERS: [u8; 4] = *b",;\t|";
 
 /// The header among the first rows of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -105,9 +105,7 @@ impl Column {
                 (report, report.is_none())
             }
             // Any mark but a plain no counts.
-            Role::Flag(report) => {
-                (Some(report).filter(|_| Report::read(cell, Vocabulary::Words) != Report::Missing), false)
-            }
+            Role::Flag(report) => ((Report::read(cell, Vocabulary::Words) != Report::Missing).then_some(report), false),
             Role::Remark => (None, phrase > Some(Report::InStock)),
         };
         let has_room = !self.samples.is_empty() && self.samples.len() < MAX_SAMPLES;

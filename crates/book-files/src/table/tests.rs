@@ -287,7 +287,7 @@ fn exported(states: &[ItemState], form: ExportOptions) -> String {
 fn a_tax_class_is_a_name_and_an_empty_cell_changes_nothing() {
     for column in ["tax_class", "Tax Class", "VAT category", "Steuerklasse", "MwSt.-Klasse"] {
         let read = read_as(&format!("sku;{column}\n1;Standard\n2;\n3;Bücher\n4;toys\n5;19 %\n"), "");
-        let class = |book: &FiledBook| book.fields.tax_class.as_ref().map(ToString::to_string).unwrap_or_default();
+        let class = |book: &FiledBook| book.fields.tax_class.as_ref().map_or_default(ToString::to_string);
         assert_eq!(read.books.iter().map(class).collect::<Vec<_>>(), ["standard", "", "books", "toys", ""], "{column}");
         assert_eq!(read.lost.len(), 1, "{:?}", read.lost);
         assert!(read.lost[0].contains("\"19 %\" was left out: a tax class must be one word"), "{:?}", read.lost);

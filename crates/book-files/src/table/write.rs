@@ -37,9 +37,9 @@ impl ExportOptions {
         let sale = state.sale.value;
         let flag = |is_set| if is_set { "yes".into() } else { String::new() };
         self.dialect().row(self.columns().map(|column| match column {
-            "sale_price" => sale.map(|sale| self.dialect().number(&price(sale.price))).unwrap_or_default(),
-            "sale_from" => sale.and_then(|sale| sale.from_ms).map(moment_text).unwrap_or_default(),
-            "sale_until" => sale.and_then(|sale| sale.until_ms).map(moment_text).unwrap_or_default(),
+            "sale_price" => sale.map_or_default(|sale| self.dialect().number(&price(sale.price))),
+            "sale_from" => sale.and_then(|sale| sale.from_ms).map_or_default(moment_text),
+            "sale_until" => sale.and_then(|sale| sale.until_ms).map_or_default(moment_text),
             "unfixed_price" => flag(state.unfixed_price.value),
             "stock_only" => flag(state.stock_only.value),
             "price" => self.dialect().number(&cell(&book, column)),
@@ -76,12 +76,12 @@ impl<W: Write> ExportWriter<W> {
 
 pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
     fn any<T: ToString>(value: Option<T>) -> String {
-        value.map(|value| value.to_string()).unwrap_or_default()
+        value.map_or_default(|value| value.to_string())
     }
     match BookField::from_name(column) {
         Some(BookField::Id) => any(book.id),
         Some(BookField::Units) => any(book.units),
-        Some(BookField::Price) => book.fields.cost.map(price).unwrap_or_default(),
+        Some(BookField::Price) => book.fields.cost.map_or_default(price),
         Some(field) => book.fields.text(field).unwrap_or_default().into_owned(),
         None => String::new(),
     }

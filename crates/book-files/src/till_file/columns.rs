@@ -101,7 +101,7 @@ impl TillColumns {
     }
 
     pub(super) fn guess(header: &[String]) -> Self {
-        let name = |names: &[&str]| position(header, names).map(|place| header[place].clone()).unwrap_or_default();
+        let name = |names: &[&str]| position(header, names).map_or_default(|place| header[place].clone());
         let date = name(DATE);
         Self {
             receipt: name(&[RECEIPT, DOCUMENT].concat()),

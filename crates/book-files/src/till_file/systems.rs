@@ -196,7 +196,7 @@ impl System {
 
     /// Chooses the amount that is like the shop's prices: with tax, unless that is added.
     pub(super) fn columns(&self, header: &[String], is_tax_added: bool) -> TillColumns {
-        let name = |names: &[&str]| position(header, names).map(|place| header[place].clone()).unwrap_or_default();
+        let name = |names: &[&str]| position(header, names).map_or_default(|place| header[place].clone());
         let amounts =
             if is_tax_added { [self.net, self.regular, self.paid] } else { [self.paid, self.net, self.regular] };
         let amount = name(&amounts.concat());

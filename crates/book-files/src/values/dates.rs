@@ -132,7 +132,7 @@ mod tests {
             ("20251324", ""),
             ("2025", ""),
         ] {
-            assert_eq!(written(text, || None).map(|date| date.to_string()).unwrap_or_default(), read, "{text}");
+            assert_eq!(written(text, || None).map_or_default(|date| date.to_string()), read, "{text}");
         }
     }
 }

@@ -168,10 +168,7 @@ mod tests {
             ("soon", "", true),
         ] {
             let (taken, warning) = date(text, || None);
-            assert_eq!(
-                (taken.map(|date| date.to_string()).unwrap_or_default().as_str(), warning.is_some()),
-                (date_of, warns)
-            );
+            assert_eq!((taken.map_or_default(|date| date.to_string()).as_str(), warning.is_some()), (date_of, warns));
         }
         assert_eq!((year("-44"), year("c. 1998").0, year("long ago").0), ((Some(-44), None), Some(1998), None));
         assert!(year("long ago").1.expect("told").to_string().starts_with("\"long ago\" was left out: a year must be"));

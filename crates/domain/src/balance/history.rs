@@ -125,7 +125,7 @@ impl CardHistory {
         // What can be spent just before a time, and what can't.
         let division = |end_ms: u64| {
             let last = movements.iter().rfind(|movement| movement.entry.at_ms < end_ms);
-            let balance = last.map(|movement| movement.balance).unwrap_or_default();
+            let balance = last.map_or_default(|movement| movement.balance);
             let is_usable = balance.spendable_cents(end_ms.saturating_sub(1)).is_ok();
             if is_usable { (value(&balance), 0) } else { (0, value(&balance)) }
         };

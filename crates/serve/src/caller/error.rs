@@ -182,7 +182,7 @@ fn problem(status: u16, body: &[u8]) -> Problem {
 
 /// Returns the innermost error; the outer ones only repeat it.
 fn root_cause(error: &reqwest::Error) -> String {
-    causes(error).last().map(ToString::to_string).unwrap_or_default()
+    causes(error).last().map_or_default(ToString::to_string)
 }
 
 fn causes(error: &reqwest::Error) -> impl Iterator<Item = &(dyn Error + 'static)> {

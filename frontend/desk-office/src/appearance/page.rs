@@ -144,7 +144,7 @@ pub(super) async fn render(desk: &Desk, status: StatusCode, view: View) -> PageR
     let page = AppearancePage {
         frame: desk.frame(Section::Settings, texts.desk_appearance().title()),
         words: texts.desk_appearance(),
-        accent: draft.texts[&Setting::Accent].parse().map(Accent).unwrap_or_default(),
+        accent: draft.texts[&Setting::Accent].parse().map_or_default(Accent),
         draft,
         view,
     };

@@ -24,7 +24,7 @@ impl BookForm<'_> {
                     ("publisher", record.publisher),
                     ("published", record.published),
                     ("language", record.language),
-                    ("format", record.format.map(|format| format.to_string()).unwrap_or_default()),
+                    ("format", record.format.map_or_default(|format| format.to_string())),
                 ];
                 self.values.extend(values.map(|(name, value)| (name.into(), value)));
                 words.filled_from(library.name())

@@ -105,7 +105,7 @@ impl SaleForm {
         let pair = |(name, value)| format!("&{name}={}", utf8_percent_encode(value, NON_ALPHANUMERIC));
         let choices: String = self.choices().into_iter().filter(|(_, value)| !value.is_empty()).map(pair).collect();
         let undo = if self.what == SaleStep::Undo { self.undo.unwrap_or_default() } else { self.sale_id() };
-        let count = books.map(|books| format!("&count={books}")).unwrap_or_default();
+        let count = books.map_or_default(|books| format!("&count={books}"));
         format!("{PATH}?done={}&key={}&undo={undo}{count}{choices}", self.what.name(), self.key)
     }
 

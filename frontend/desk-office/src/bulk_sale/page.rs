@@ -107,7 +107,7 @@ impl<'a> SalePage<'a> {
         if books == 0 {
             return Self { notice: Some(Notice::refusal(words.nothing_to_end())), ..self };
         }
-        let scope = read_scope(&self.form.scope).map(|scope| scope_name(desk, &scope)).unwrap_or_default();
+        let scope = read_scope(&self.form.scope).map_or_default(|scope| scope_name(desk, &scope));
         let notice = Notice::refusal(words.would_end(books.into(), desk.texts.number(books.into()), scope));
         let next = NextStep { step: SaleStep::End, key: self.key, label: words.end_them() };
         Self { notice: Some(notice), next: Some(next), ..self }

@@ -52,7 +52,7 @@ impl CodeForm {
             minimum: if code.minimum.is_zero() { String::new() } else { format_price(texts, currency, code.minimum) },
             first_day: day_text(code.days.first),
             last_day: day_text(code.days.last),
-            max_uses: code.max_uses.map(|uses| uses.to_string()).unwrap_or_default(),
+            max_uses: code.max_uses.map_or_default(|uses| uses.to_string()),
         }
     }
 

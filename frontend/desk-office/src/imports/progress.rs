@@ -129,7 +129,7 @@ impl Progress {
             brings_nothing,
             is_inventory: status.export == SHOPIFY_INVENTORY,
             tenfold: preview.map(|preview| preview.tenfold).filter(|books| *books > 0),
-            digest: preview.map(|preview| preview.digest.clone()).unwrap_or_default(),
+            digest: preview.map_or_default(|preview| preview.digest.clone()),
             tables: tables(texts, &shop.currency, shop.settings.current().zone(), &status),
             undo: undo_button(texts, &status),
             has_answers: has_layout || !status.options.answers.is_empty() || !status.options.price.is_empty(),

@@ -55,7 +55,7 @@ impl fmt::Display for Undo {
             for number in
                 [Some(cents(promotion.price)), promotion.from_ms, promotion.until_ms, promotion.prior.map(cents)]
             {
-                write!(to, ".{}", number.map(|number| number.to_string()).unwrap_or_default())?;
+                write!(to, ".{}", number.map_or_default(|number| number.to_string()))?;
             }
         }
         Ok(())

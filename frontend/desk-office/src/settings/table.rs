@@ -133,7 +133,7 @@ impl Columns {
                 control: control(*column, value, list),
                 placeholder: placeholder(*column, self.texts),
                 value: value.to_owned(),
-                error: error.map(|error| error.message.clone()).unwrap_or_default(),
+                error: error.map_or_default(|error| error.message.clone()),
                 ..Field::new(&format!("{name}.{}", column.name()), label(*column, self.texts))
             }
         };

@@ -100,7 +100,7 @@ impl Node {
         let (badge, note) = match &condition {
             Condition::Up => (
                 if covered.is_empty() { texts.status().up().into() } else { words.stands_in().into() },
-                seen.uptime_ms.map(|uptime_ms| words.up_for(texts.duration(uptime_ms / 1000))).unwrap_or_default(),
+                seen.uptime_ms.map_or_default(|uptime_ms| words.up_for(texts.duration(uptime_ms / 1000))),
             ),
             Condition::NotReady(_) => (texts.status().not_ready().into(), String::new()),
             Condition::HandedOver(_) => (words.stopped_for(since), words.handed_over().into()),
@@ -186,10 +186,7 @@ fn paired_nodes(texts: Texts, tier: &[Seen], served: &BTreeMap<String, Count>, e
         Node {
             share: (own * 100 + total / 2).checked_div(total),
             rate: rate(texts, own),
-            sell_rate: report(seen)
-                .and_then(|detail| detail.recent_sales)
-                .map(|sales| rate(texts, sales))
-                .unwrap_or_default(),
+            sell_rate: report(seen).and_then(|detail| detail.recent_sales).map_or_default(|sales| rate(texts, sales)),
             link: place.checked_sub(1).map(|above| Link::new(texts, [&tier[above], seen], tier)),
             note: copies
                 .map_or_else(|| node.note.clone(), |copies| texts.desk_overview().copies_held(texts.number(copies))),

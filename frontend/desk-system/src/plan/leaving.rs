@@ -18,7 +18,7 @@ pub(crate) fn leaving_catalog(
     orders: &[ReplicaStatus],
     planned: &Result<(String, Done), Problem>,
 ) -> Plan {
-    let meant = planned.as_ref().map(|(_, done)| done.actors.as_slice()).unwrap_or_default();
+    let meant = planned.as_ref().map_or_default(|(_, done)| done.actors.as_slice());
     // The last poll may still show the actor that is to be retired as running.
     let is_meant = |status: &ReplicaStatus| {
         let actor = JournalDetail::from_json(&status.seen.detail).actor;

@@ -118,7 +118,7 @@ async fn plan<'a>(desk: &Desk, name: &'a ReplicaName, direction: Direction) -> R
         }
         (Tier::Cart, _) if status.is_some() => {
             let act = if direction == Direction::In { Act::Add } else { cart_act(name.as_str(), &of_tier) };
-            let host = status.map(|status| status.seen.member.host.to_string()).unwrap_or_default();
+            let host = status.map_or_default(|status| status.seen.member.host.to_string());
             let difference = difference(act, name.as_str(), host);
             let layouts = layouts(system, name).await;
             if let Some(plan) = layouts.and_then(|layouts| left_cart(texts, name.as_str(), act, &layouts, &of_tier)) {

@@ -136,7 +136,7 @@ fn at(after_ms: u64, span_ms: u64) -> u32 {
 
 /// `B` for `catalogB`.
 fn letter(name: &str) -> String {
-    name.chars().next_back().map(String::from).unwrap_or_default()
+    name.chars().next_back().map_or_default(String::from)
 }
 
 fn seconds(texts: Texts, ms: u64) -> String {

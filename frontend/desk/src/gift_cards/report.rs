@@ -50,7 +50,7 @@ pub(crate) fn table(dialect: Dialect, report: &CardReport, period: &Period, curr
             format!("...{}", card.ending),
             period.zone.day(*issued_ms).to_string(),
             card.origin.as_str().into(),
-            card.order.map(domain::OrderNumber::short).unwrap_or_default(),
+            card.order.map_or_default(domain::OrderNumber::short),
         ];
         let amounts = [opening, issued, imported, refunded, spent, written_off, outstanding];
         let amounts = amounts.map(|cents| dialect.number(&decimal(cents, currency)));

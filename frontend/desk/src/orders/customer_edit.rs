@@ -209,7 +209,7 @@ async fn page(desk: &Desk, subject: &Subject, form: &CustomerForm, errors: Vec<E
         confirmed_email: form.email_to_confirm(&errors).into(),
         contact: contact.without_autocomplete(),
         addresses,
-        original: original.map(|customer| recipient::all_facts(texts, &customer)).unwrap_or_default(),
+        original: original.map_or_default(|customer| recipient::all_facts(texts, &customer)),
         errors,
     }
 }

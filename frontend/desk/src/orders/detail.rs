@@ -215,7 +215,7 @@ async fn render(desk: &Desk, order: &Order, occasion: Occasion) -> HttpResponse 
     let typed_note = match &occasion {
         Occasion::Rejection(Rejection::Note(text, _)) => text.clone(),
         Occasion::Visit { done: Some(Done::NoteRemoved), .. } => {
-            shop.order_reader.last_removed_note(order).await.map(String::from).unwrap_or_default()
+            shop.order_reader.last_removed_note(order).await.map_or_default(String::from)
         }
         Occasion::Rejection(_) | Occasion::Visit { .. } => String::new(),
     };

@@ -180,7 +180,7 @@ pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Op
         PaymentEvent::Ended(_, Ending::Cancellation) => (words.page_closed().into(), String::new()),
         // Staff look this session up in the former account.
         PaymentEvent::Ended(session, Ending::OtherAccount) => {
-            (words.page_lost().into(), session.as_ref().map(ToString::to_string).unwrap_or_default())
+            (words.page_lost().into(), session.as_ref().map_or_default(ToString::to_string))
         }
         PaymentEvent::Refunded(refund) => (money(Direction::Refund, refund.cents), refund.id.to_string()),
         PaymentEvent::RefundStopped(obstacle) => {

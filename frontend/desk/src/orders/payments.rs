@@ -289,7 +289,7 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
         amount: typed(online_payment::bookable_cents(order, Direction::Payment)),
         methods: method_choices(texts, &Method::BY_HAND, method),
     };
-    let store_credit = Some(Method::StoreCredit).filter(|_| balances::takes_store_credit(order));
+    let store_credit = balances::takes_store_credit(order).then_some(Method::StoreCredit);
     let refund_methods: Vec<Method> = Method::BY_HAND.into_iter().chain(store_credit).collect();
     // A gift card gets its money back by itself.
     let refund = order.holds_other_money().then(|| AmountForm {

@@ -236,7 +236,7 @@ async fn describe(shop: &Shop, order: &Order) -> Result<String, Problem> {
     for document in order.valid_documents() {
         let recipient = shop.orders.documents.recipient(document.letterhead.address).await?;
         let code = recipient.taxed_zip_code.as_ref().filter(|code| !recipient.address().contains(*code));
-        let code = code.map(|code| format!(" ({}: {code})", texts.zip_tax().title())).unwrap_or_default();
+        let code = code.map_or_default(|code| format!(" ({}: {code})", texts.zip_tax().title()));
         lines.push(format!("{}: {}{code}", document_text::title(texts, document), recipient.address()));
     }
     Ok(lines.iter().map(|line| line.trim().replace('\n', ", ")).collect::<Vec<_>>().join("\n  "))

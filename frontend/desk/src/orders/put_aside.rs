@@ -51,7 +51,7 @@ impl ShelfBooks {
             return None;
         }
         let books = order.lines.iter().zip(desk.shop.order_reader.books(order).await).map(|(line, book)| ShelfBook {
-            shelf: book.map(|book| book.state().shelf().to_owned()).unwrap_or_default(),
+            shelf: book.map_or_default(|book| book.state().shelf().to_owned()),
             copies: if is_still_to_come(order, line.item) { 0 } else { units_on_shelf(order, line.item) },
             title: desk.texts.sold_title(order, line.item),
         });

@@ -98,9 +98,9 @@ impl CustomerCard {
                 let latest: Vec<OtherOrder> = others.orders.iter().map(other_order).collect();
                 Ok(Contact {
                     name: customer.name.clone().into(),
-                    company: customer.company.clone().map(String::from).unwrap_or_default(),
+                    company: customer.company.clone().map_or_default(String::from),
                     email: customer.email_text().into(),
-                    phone: customer.phone.clone().map(String::from).unwrap_or_default(),
+                    phone: customer.phone.clone().map_or_default(String::from),
                     has_more_orders: others.total > latest.len() as u64,
                     other_orders: (others.total > 0).then(|| (words.other_orders(others.total), latest)),
                 })

@@ -95,15 +95,15 @@ fn amount_cells(
 ) -> [String; 9] {
     let TaxedAmount { tax, gross, tax_cents } = amount;
     [
-        tax.map(|tax| dialect.number(&tax.rate.to_string())).unwrap_or_default(),
+        tax.map_or_default(|tax| dialect.number(&tax.rate.to_string())),
         dialect.number(&decimal(gross - tax_cents, currency)),
         dialect.number(&decimal(tax_cents, currency)),
         dialect.number(&decimal(gross, currency)),
         currency.into(),
-        place.country.map(String::from).unwrap_or_default(),
+        place.country.map_or_default(String::from),
         place.region.clone().unwrap_or_default(),
         payment.into(),
-        tax.and_then(|tax| tax.exemption).map(Exemption::as_str).unwrap_or_default().into(),
+        tax.and_then(|tax| tax.exemption).map_or_default(Exemption::as_str).into(),
     ]
 }
 
@@ -121,7 +121,7 @@ pub(super) fn takings(dialect: Dialect, report: &Report, currency: &str) -> Stri
     for (day, figures) in &report.days {
         let day = day.to_string();
         for Takings { place, method, is_test, amount } in &figures.takings {
-            let method = method.map(Method::as_str).unwrap_or_default();
+            let method = method.map_or_default(Method::as_str);
             let amount = amount_cells(dialect, *amount, currency, place, method);
             let cells = [day.as_str()].into_iter().chain(amount.iter().map(String::as_str));
             table += &dialect.row(cells.chain([csv::flag(*is_test)]));
@@ -163,7 +163,7 @@ pub(super) async fn invoices(shop: &Shop, dialect: Dialect, report: &Report) -> 
             listed.replaced_by.as_deref().unwrap_or_default(),
         ];
         let currency = if listed.currency.is_empty() { currency } else { &listed.currency };
-        let payment = listed.payment.map(payment_method::form_value).unwrap_or_default();
+        let payment = listed.payment.map_or_default(payment_method::form_value);
         let reference = listed.payment_reference.as_ref().map_or("", |reference| reference.0.as_str());
         for amount in &listed.amounts {
             let amount = amount_cells(dialect, *amount, currency, &listed.place, payment);
@@ -254,7 +254,7 @@ pub(super) fn payments(dialect: Dialect, report: &Report, period: &Period, curre
             (Direction::Refund, true) => "refund reversed",
         };
         let (invoice, invoice_day) =
-            payment.invoice.as_ref().map(|(number, day)| (number.as_str(), day.to_string())).unwrap_or_default();
+            payment.invoice.as_ref().map_or_default(|(number, day)| (number.as_str(), day.to_string()));
         table += &dialect.row([
             period.zone.day(payment.at_ms).to_string().as_str(),
             kind,

@@ -81,7 +81,7 @@ fn row(shop: &Shop, dialect: Dialect, book: &ItemState, stock: ShelfStock) -> St
         &stock.copies().to_string(),
         &stock.ordered.to_string(),
         &money(price),
-        &tax.map(|tax| dialect.number(&tax.rate.to_string())).unwrap_or_default(),
+        &tax.map_or_default(|tax| dialect.number(&tax.rate.to_string())),
         &money(net),
         &money(net.saturating_add(tax_cents)),
         &shop.currency,

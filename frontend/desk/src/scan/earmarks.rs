@@ -70,11 +70,7 @@ impl ListEditor<'_> {
             };
             EarmarkRow {
                 earmark: *earmark,
-                customer: reader
-                    .customer(&order)
-                    .await
-                    .map(|customer| customer.name.as_str().into())
-                    .unwrap_or_default(),
+                customer: reader.customer(&order).await.map_or_default(|customer| customer.name.as_str().into()),
                 handover: Some(handover(self.desk.texts, &order)),
                 badge: Some(self.earmark_badge(&order, item)),
             }

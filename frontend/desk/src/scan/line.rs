@@ -101,7 +101,7 @@ impl ScanLine {
 /// earmarks such as `,2x27` for two copies of order 27.
 impl fmt::Display for ScanLine {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let stock = self.stock.map(|stock| stock.to_string()).unwrap_or_default();
+        let stock = self.stock.map_or_default(|stock| stock.to_string());
         write!(to, "{}:{stock}{}", self.copies, if self.waits { ",waits" } else { "" })?;
         self.earmarks.iter().try_for_each(|earmark| write!(to, ",{}x{}", earmark.copies, earmark.order.0))?;
         write!(to, ":{}", self.article)

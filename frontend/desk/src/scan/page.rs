@@ -207,7 +207,7 @@ impl ListEditor<'_> {
                 ("list", self.list.to_string()),
                 ("review", if self.view.is_review { "yes".into() } else { String::new() }),
                 ("from", from.to_string()),
-                ("after", self.view.after.map(|item| item.to_string()).unwrap_or_default()),
+                ("after", self.view.after.map_or_default(|item| item.to_string())),
             ],
             shelf: self.view.shelf.clone(),
             is_sent: self.list.is_sent,

@@ -433,18 +433,8 @@ impl<'a> PhoneOrder<'a> {
             delivery: (!countries.is_empty()).then(delivery),
             uses_billing: customer.uses_billing(),
             billing: customer.billing_fields(texts, self.settings.country(), &errors).without_autocomplete(),
-            delivery_country: customer
-                .delivery
-                .country()
-                .or(countries.first().copied())
-                .map(String::from)
-                .unwrap_or_default(),
-            billing_country: customer
-                .billing
-                .country()
-                .or(self.settings.country())
-                .map(String::from)
-                .unwrap_or_default(),
+            delivery_country: customer.delivery.country().or(countries.first().copied()).map_or_default(String::from),
+            billing_country: customer.billing.country().or(self.settings.country()).map_or_default(String::from),
             rates: rates.unwrap_or_default(),
             company: customer.organisation_fields(texts, &errors),
             exemption: self.exemption_field(&errors),

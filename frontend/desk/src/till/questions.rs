@@ -73,7 +73,7 @@ impl Row {
         let texts = desk.texts;
         let OpenQuestion { line, doubt, books, is_begun } = question;
         let (words, settings) = (texts.desk_till(), desk.settings());
-        let orders = doubt.as_ref().map(Doubt::orders).unwrap_or_default();
+        let orders = doubt.as_ref().map_or_default(Doubt::orders);
         let to_order =
             |order: &OrderNumber| Link::new(format!("/desk/orders/{order}"), words.open_order(order.short()));
         let isbn = line.isbn().filter(|_| desk.is_administrator() && *doubt == Some(Doubt::UnknownIsbn));

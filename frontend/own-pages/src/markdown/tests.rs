@@ -79,7 +79,7 @@ fn assert_harmless(html: &str) {
         }
         let pieces: Vec<&str> = attributes.split('"').collect();
         assert_eq!((pieces.len() % 2, pieces.last()), (1, Some(&"")), "{html}");
-        for pair in pieces.chunks_exact(2) {
+        for pair in pieces.as_chunks::<2>().0 {
             // As a browser reads an address.
             let value = pair[1].replace(['\t', '\n', '\r'], "").replace('\\', "/").to_lowercase();
             match pair[0].trim() {

@@ -22,8 +22,8 @@ pub(super) fn to_rows(text: &str, currency: &str, texts: Texts) -> Option<Vec<Ro
         let free_from = steps.last_entry().filter(|last| last.get().is_zero()).map(|last| last.remove_entry().0);
         rows.push(
             row(rate.tariff.price)
-                .with(Column::FreeFrom, &free_from.map(amount).unwrap_or_default())
-                .with(Column::Days, &rate.days.map(days_text).unwrap_or_default())
+                .with(Column::FreeFrom, &free_from.map_or_default(amount))
+                .with(Column::Days, &rate.days.map_or_default(days_text))
                 .with(Column::Goods, if rate.is_only_for_books { ONLY_BOOKS } else { "" })
                 .with(Column::PostalCodes, &rate.postal_codes.join(", ")),
         );

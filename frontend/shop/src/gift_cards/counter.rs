@@ -162,7 +162,7 @@ impl GiftCards {
             form: None,
         };
         if self.change_card(id, BalanceChange::Open(card), by).await?.is_new {
-            let old_ending = old.balance.card().map(|old| old.ending.to_string()).unwrap_or_default();
+            let old_ending = old.balance.card().map_or_default(|old| old.ending.to_string());
             self.changes.record(by, Note::CardReplaced(old_ending, card.ending.to_string())).await;
         }
         Ok((id, key))

@@ -54,7 +54,7 @@ impl GiftCards {
                         issued_ms,
                         card,
                         figures,
-                        issuer: history.issuer().map(ToString::to_string).unwrap_or_default(),
+                        issuer: history.issuer().map_or_default(ToString::to_string),
                         viewers: Vec::from_iter(history.viewers()).join(", "),
                         is_revoked: history.is_revoked(),
                         block_reason: history.block_reason(),

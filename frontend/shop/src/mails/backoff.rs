@@ -165,7 +165,7 @@ impl Backoff {
         if last.is_none() {
             self.deferrals.retain(|_, deferral| now_ms < deferral.delay.until_ms + DAY_MS);
         }
-        let delay = last.as_ref().map(|last| last.delay).unwrap_or_default().doubled(MAIL_DELAY_MS, now_ms);
+        let delay = last.as_ref().map_or_default(|last| last.delay).doubled(MAIL_DELAY_MS, now_ms);
         let counted = last.filter(|last| !is_of_server(&last.failure) && !is_of_server(&failure));
         let since_ms = counted.map_or(now_ms, |last| last.since_ms);
         if now_ms > since_ms + MAX_DEFERRAL_MS {

@@ -235,7 +235,7 @@ impl OrderReader {
             Err(problem) => return (problem.status < 500).then(Vec::new),
         };
         let matching = books.iter().map(|book| book.state()).filter(|state| {
-            let isbn = state.isbn.value.as_ref().map(ToString::to_string).unwrap_or_default();
+            let isbn = state.isbn.value.as_ref().map_or_default(ToString::to_string);
             has_words(&state.title.value, words) || words == [isbn]
         });
         Some(matching.map(|state| state.id).collect())

@@ -170,7 +170,7 @@ impl OrderBalances {
         };
         let gives_credit =
             |event: &&Event| matches!(event.kind, EventKind::Booked(booking) if CardKey::from_booking(booking) == key);
-        let by = order.events.iter().find(gives_credit).map(|event| event.by.clone()).unwrap_or_default();
+        let by = order.events.iter().find(gives_credit).map_or_default(|event| event.by.clone());
         self.cards.open(self.cards.keys.card_id(&code), card, &by).await?;
         Ok(())
     }

@@ -134,7 +134,7 @@ impl OrderService {
         let key = format!("return-{}-{}-{}", order.id.without_secret(), one.item, one.before);
         let key = key.parse().expect("it is short and visible");
         let event = order.events.iter().find(|event| event.kind == EventKind::Returned(one));
-        let by = event.map(|event| event.by.clone()).unwrap_or_default();
+        let by = event.map_or_default(|event| event.by.clone());
         match self.inventory.restock(one.item, one.quantity.into(), &key, &by).await {
             // A disconnected replica recorded this return with another quantity, and that one is in stock.
             Err(problem) if problem.kind != ProblemKind::KeyReused => Err(problem),

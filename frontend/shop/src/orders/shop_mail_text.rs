@@ -35,9 +35,7 @@ pub(crate) fn shop_mail(
         )
     };
     let (lines, total) = match mail {
-        ShopMail::Withdrawn(before) => {
-            (withdrawal(order, before).map(|(_, one)| one.lines(order)).unwrap_or_default(), None)
-        }
+        ShopMail::Withdrawn(before) => (withdrawal(order, before).map_or_default(|(_, one)| one.lines(order)), None),
         ShopMail::Placed | ShopMail::Cancelled(_) => (order.ordered().lines, Some(order.total_cents())),
     };
     let mut rows: Vec<String> = lines.iter().map(|line| book_row(texts, currency, line, &title(line.item))).collect();

@@ -344,7 +344,7 @@ impl Accounts {
     }
 
     fn fingerprint(&self, account: &Record) -> [u8; 8] {
-        let kept = account.password.as_ref().map(|kept| kept.hash.as_str()).unwrap_or_default();
+        let kept = account.password.as_ref().map_or_default(|kept| kept.hash.as_str());
         let hash = blake3::keyed_hash(&self.fingerprint_key, kept.as_bytes());
         let mut short = [0; 8];
         short.copy_from_slice(&hash.as_bytes()[..8]);

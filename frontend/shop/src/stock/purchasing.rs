@@ -182,6 +182,6 @@ impl Purchasing {
         let settings = self.reader.settings.current();
         let wished = ordered.wishes.get(&book.id).and_then(|wish| settings.supplier(&wish.supplier));
         let known = wished.or_else(|| self.sourcing.source(book, &settings)?.supplier);
-        known.or(settings.suppliers().first()).map(|supplier| supplier.name.clone()).unwrap_or_default()
+        known.or(settings.suppliers().first()).map_or_default(|supplier| supplier.name.clone())
     }
 }

@@ -24,7 +24,7 @@ pub(super) struct CartOwner {
 impl CartOwner {
     /// Returns the versions that the visitor has seen.
     pub(super) fn seen(&self) -> Seen {
-        self.session.as_ref().map(|session| session.seen.clone()).unwrap_or_default()
+        self.session.as_ref().map_or_default(|session| session.seen.clone())
     }
 
     /// Applies the rate limit for new carts, except to the operator.

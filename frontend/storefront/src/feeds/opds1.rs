@@ -118,7 +118,7 @@ fn navigation(to: &mut String, way: &Way, set: Setting<'_>, updated: &str) {
     text_element(to, "id", &way.to.id(set.ids));
     text_element(to, "title", &way.title);
     text_element(to, "updated", updated);
-    let titles = way.titles.map(|titles| text::formats::counted(titles, "title", "titles")).unwrap_or_default();
+    let titles = way.titles.map_or_default(|titles| text::formats::counted(titles, "title", "titles"));
     text_element(to, "content", &titles);
     link(to, rel, ACQUISITION, &href);
     to.push_str("</entry>\n");
@@ -126,7 +126,7 @@ fn navigation(to: &mut String, way: &Way, set: Setting<'_>, updated: &str) {
 
 fn facet(to: &mut String, way: &Way, set: Setting<'_>) {
     let (title, href) = (escape_text(&way.title), href(&way.to, set));
-    let count = way.titles.map(|titles| format!(" thr:count=\"{titles}\"")).unwrap_or_default();
+    let count = way.titles.map_or_default(|titles| format!(" thr:count=\"{titles}\""));
     put(
         to,
         format_args!(

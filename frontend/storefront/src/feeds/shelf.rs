@@ -50,7 +50,7 @@ pub(super) enum FeedLocation {
 impl FeedLocation {
     pub(super) fn path(&self, version: Version) -> String {
         let encoded = |text: &str| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
-        let behind = |cursor: &Option<Cursor>| cursor.map(|cursor| format!("?cursor={cursor}")).unwrap_or_default();
+        let behind = |cursor: &Option<Cursor>| cursor.map_or_default(|cursor| format!("?cursor={cursor}"));
         let path = match self {
             Self::Start => String::new(),
             Self::New => "/new".into(),

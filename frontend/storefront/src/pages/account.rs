@@ -102,7 +102,7 @@ async fn shown(
     };
     let page = AccountPage {
         frame: Frame::titled(request, title).unlisted().with_session(shop, &session),
-        email: visitor.email.map(String::from).unwrap_or_default(),
+        email: visitor.email.map_or_default(String::from),
         orders,
         errors,
         notice,

@@ -418,5 +418,5 @@ fn topics(topic: &str) -> Vec<TopicLink> {
 }
 
 fn year(texts: Texts, state: &ItemState) -> String {
-    state.year.value.map(|year| texts.book().first_published(texts.year(year))).unwrap_or_default()
+    state.year.value.map_or_default(|year| texts.book().first_published(texts.year(year)))
 }

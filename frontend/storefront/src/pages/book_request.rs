@@ -58,11 +58,8 @@ impl RequestForm {
 
     /// Returns the form for a book that is sold out.
     pub(super) fn for_book(texts: Texts, book: &ItemState) -> Self {
-        let parts = [
-            book.full_title(),
-            texts.authors(&book.authors.value),
-            book.isbn.value.map(String::from).unwrap_or_default(),
-        ];
+        let parts =
+            [book.full_title(), texts.authors(&book.authors.value), book.isbn.value.map_or_default(String::from)];
         let text = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
         Self { book: text.chars().take(BookRequest::MAX_TEXT).collect(), ..Self::default() }
     }

@@ -177,7 +177,7 @@ pub(super) async fn add(shop: Data<Shop>, Form(form): Form<Change>, request: Htt
         || Problem::missing("item", "The form does not specify a book. Reopen the book's page and try again.");
     let item = parse_book_id(form.item.as_deref().ok_or_else(missing)?)?;
     let from = LocalPath::sent_from(&request).filter(|from| !from.as_str().starts_with("/cart"));
-    let from = from.map(|from| format!("&from={}", from.encoded())).unwrap_or_default();
+    let from = from.map_or_default(|from| format!("&from={}", from.encoded()));
     let quantity = match form.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse) {
         Ok(quantity) => quantity,
         Err(error) => {
@@ -379,7 +379,7 @@ async fn render_page(
     let title = if is_wrong { texts.cart().not_changed() } else { texts.layout().your_cart() };
     let frame = Frame::titled(request, title).unlisted().with_session(shop, session);
     let words = CartWords::from_cart(shop, texts, cart, &[], true).await;
-    let joined = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
+    let joined = notice.as_ref().map_or_default(|notice| notice.joined.as_str());
     let merged = words.describe_merge(texts, cart, joined);
     let is_link = entry.is_none() && request.query_string().split('&').any(|pair| pair.starts_with("code="));
     let entry = entry.unwrap_or_else(|| parse_pairs(request.query_string().as_bytes()).unwrap_or_default());

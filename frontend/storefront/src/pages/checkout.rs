@@ -101,7 +101,7 @@ async fn prefilled_form(shop: &Shop, session: &Session, orders: &[Order]) -> Che
         return CheckoutForm::from_customer(customer.as_ref(), &settings);
     };
     let email = shop.people.accounts.who(member).await.ok().and_then(|visitor| visitor.email);
-    let email = email.map(String::from).unwrap_or_default();
+    let email = email.map_or_default(String::from);
     let customer = customer.filter(|customer| customer.email_text().eq_ignore_ascii_case(&email));
     let mut form = CheckoutForm::from_customer(customer.as_ref(), &settings);
     form.customer.email = email;

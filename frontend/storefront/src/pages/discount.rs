@@ -217,7 +217,7 @@ fn out_of_scope(shop: &Shop, texts: Texts, discount: Option<&Discount>) -> Strin
 
 /// Returns the code that this browser has entered before; empty if there is none.
 pub(super) fn remembered(request: &HttpRequest) -> String {
-    request.cookie(COOKIE).map(|cookie| cookie.value().to_owned()).unwrap_or_default()
+    request.cookie(COOKIE).map_or_default(|cookie| cookie.value().to_owned())
 }
 
 /// Makes the browser remember this code, or forget the one that it has.
@@ -233,7 +233,7 @@ pub(super) fn remember(request: &HttpRequest, code: Option<&EnteredCode>, respon
 
 /// Returns the gift cards that this browser has entered in the basket, with spaces between them.
 pub(super) fn remembered_cards(request: &HttpRequest) -> String {
-    request.cookie(CARD_COOKIE).map(|cookie| cookie.value().to_owned()).unwrap_or_default()
+    request.cookie(CARD_COOKIE).map_or_default(|cookie| cookie.value().to_owned())
 }
 
 pub(super) fn remember_cards(request: &HttpRequest, codes: &str, response: HttpResponse) -> HttpResponse {

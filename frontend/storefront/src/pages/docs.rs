@@ -207,7 +207,7 @@ fn schema_name(schema: &Value) -> Option<&str> {
 
 fn href(schema: &Value) -> String {
     let named = schema_name(schema).or_else(|| schema_name(&schema["items"]));
-    named.or_else(|| schema_name(&schema["oneOf"][0])).map(|name| format!("#{name}")).unwrap_or_default()
+    named.or_else(|| schema_name(&schema["oneOf"][0])).map_or_default(|name| format!("#{name}"))
 }
 
 fn text(value: &Value) -> String {

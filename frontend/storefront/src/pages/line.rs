@@ -197,7 +197,7 @@ impl LineWords {
                 (None, Some(book)) => texts.book_name(&book.title, book.format, book.condition),
                 (None, None) => texts.unnamed_book(item),
             },
-            authors: book.as_ref().map(|book| texts.authors(&book.authors.join(";"))).unwrap_or_default(),
+            authors: book.as_ref().map_or_default(|book| texts.authors(&book.authors.join(";"))),
             price,
             struck_price: book
                 .as_ref()

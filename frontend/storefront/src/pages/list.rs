@@ -211,7 +211,7 @@ pub(super) fn in_words(error: ListError) -> Problem {
 /// visitor sees them. Empty for a guest. It does not reveal the account.
 pub(super) fn owner(session: &Session) -> String {
     let of_account = |member: &Member| blake3::hash(member.account.as_bytes()).to_hex()[..16].to_owned();
-    session.member().map(of_account).unwrap_or_default()
+    session.member().map_or_default(of_account)
 }
 
 fn json(state: &CounterMap) -> String {

@@ -214,9 +214,7 @@ async fn load_entries(shop: &Shop, texts: Texts, lists: Vec<Uuid>) -> Vec<OwnLis
         OwnListEntry {
             id: id.to_string(),
             name: name.unwrap_or_else(|| texts.scripts().unnamed().to_owned()),
-            titles: sheet
-                .map(|sheet| texts.titles(u64::try_from(sheet.lines.len()).unwrap_or(u64::MAX)))
-                .unwrap_or_default(),
+            titles: sheet.map_or_default(|sheet| texts.titles(u64::try_from(sheet.lines.len()).unwrap_or(u64::MAX))),
         }
     };
     stream::iter(lists).map(read).buffered(READ_TOGETHER).collect().await

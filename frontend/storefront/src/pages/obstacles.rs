@@ -51,7 +51,7 @@ impl Obstacles {
             texts,
             is_refusal: false,
             limit: limit.map(|limit| describe_limit(texts, &settings, limit)),
-            contact: limit.map(|_| settings.contact_links()).unwrap_or_default(),
+            contact: limit.map_or_default(|_| settings.contact_links()),
             payments: join_all(unfinished.map(|order| UnpaidOrder::new(shop, texts, order))).await,
         }
     }
@@ -84,7 +84,7 @@ impl UnpaidOrder {
 /// Returns the visitor's latest orders, the latest first; none if they can't be read at once.
 pub(super) async fn recent_orders(shop: &Shop, session: &Session) -> Vec<Order> {
     let part = timeout(LOOKUP_TIMEOUT, shop.order_reader.by_session(session, None, RECENT_ORDERS)).await;
-    let receipts = part.ok().and_then(Result::ok).map(|part| part.receipts).unwrap_or_default();
+    let receipts = part.ok().and_then(Result::ok).map_or_default(|part| part.receipts);
     receipts.into_iter().map(|receipt| receipt.order).collect()
 }
 

@@ -127,7 +127,7 @@ fn only_work_named<'a>(titles: &'a [Title], name: &str) -> Option<&'a ItemState>
 
 /// Returns the page that was made from a tag, or else the topic. One that the shop lacks leads to its parent.
 async fn category(shop: &Shop, names: &[String]) -> Result<Option<String>, Problem> {
-    let name = names.last().map(|name| slug(name)).unwrap_or_default();
+    let name = names.last().map_or_default(|name| slug(name));
     if let Some(href) = own_page(shop, &name) {
         return Ok(Some(href));
     }

@@ -85,7 +85,7 @@ async fn read(replica: Data<Replica>, _: Insider, requests: Json<Vec<ReadRequest
 }
 
 async fn merge(replica: Data<Replica>, _: Insider, merges: Json<Vec<Merge>>) -> HttpResponse {
-    if replica.world.stalled_writes.fetch_update(SeqCst, SeqCst, |left| left.checked_sub(1)).is_ok() {
+    if replica.world.stalled_writes.try_update(SeqCst, SeqCst, |left| left.checked_sub(1)).is_ok() {
         return std::future::pending().await;
     }
     let is_paused = |merge: &Merge| replica.world.paused_object.lock().expect("no panic").as_ref() == Some(&merge.key);

@@ -52,7 +52,7 @@ impl Objects {
             Listing::Kind(kind) => paths::keys_of_kind(encoded(kind)),
             Listing::Category(category) => paths::keys_of_category(encoded(category)),
         };
-        let after = after.map(|key| format!("?after={}", encoded(key.as_str()))).unwrap_or_default();
+        let after = after.map_or_default(|key| format!("?after={}", encoded(key.as_str())));
         let parts = self.replicas.listed(&format!("{address}{after}")).await.ok_or(ObjectsError::Unreachable)?;
         Ok(Page::from_parts(parts, usize::try_from(MAX_LISTED).unwrap_or(usize::MAX)))
     }

@@ -232,7 +232,7 @@ impl Replicas {
         let mut sets = cached.places.iter().flat_map(|places| places.sets(bucket)).map(names);
         let first = Copies::from_replicas(sets.next().unwrap_or_default());
         let copies = sets.fold(first, Copies::and);
-        let after = cached.places.as_ref().map(|places| names(places.after(bucket))).unwrap_or_default();
+        let after = cached.places.as_ref().map_or_default(|places| names(places.after(bucket)));
         let connected = self.connected();
         let down: Vec<_> = copies.all().into_iter().filter(|name| connected.fleet.is_down(name)).collect();
         let surplus = match fanout {

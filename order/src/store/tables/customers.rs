@@ -85,7 +85,7 @@ pub(crate) fn sealed_by_id(
 
 /// At most `limit` ids after `after` whose data orders name, but which are not here.
 pub(crate) fn missing(from: &dyn Data, after: Option<CustomerId>, limit: u32) -> sql::Result<Vec<CustomerId>> {
-    let after = after.map(|id| id.to_string()).unwrap_or_default();
+    let after = after.map_or_default(|id| id.to_string());
     all(from, MISSING, (after, limit), |row| parsed(row, "id"))
 }
 
@@ -126,6 +126,6 @@ fn backup_row(row: &sql::Row<'_>) -> sql::Result<backup::Row> {
 
 /// At most `limit` customers after the id `after`, with their data.
 pub(crate) fn page(from: &dyn Data, after: Option<CustomerId>, limit: u32) -> sql::Result<Vec<SealedCustomer>> {
-    let after = after.map(|id| id.to_string()).unwrap_or_default();
+    let after = after.map_or_default(|id| id.to_string());
     all(from, PAGE, (after, limit), |row| Ok(SealedCustomer { id: parsed(row, "id")?, sealed: row.get("sealed")? }))
 }

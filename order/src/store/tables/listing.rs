@@ -64,7 +64,7 @@ pub(super) fn save(to: &dyn Data, ledger: &Ledger, old: &Entries, new: &Entries)
             old_entry.add_to(&mut tallies, -1);
         }
         entry.add_to(&mut tallies, 1);
-        let (old_rows, rows) = (old_entry.map(Entry::rows).unwrap_or_default(), entry.rows());
+        let (old_rows, rows) = (old_entry.map_or_default(Entry::rows), entry.rows());
         removed.extend(old_rows.difference(&rows).map(|row| (*row, id.to_string())));
         added.extend(rows.difference(&old_rows).map(|row| (*row, id.to_string())));
     }

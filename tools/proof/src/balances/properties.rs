@@ -113,7 +113,7 @@ fn is_cancelled(order: &Order) -> bool {
 
 /// The totals that an order's events show. No order in the model has draws with two keys.
 fn recorded_totals(order: &Order) -> DrawTotals {
-    order.all_draws().first().map(|draw| order.draw_totals(draw.key)).unwrap_or_default()
+    order.all_draws().first().map_or_default(|draw| order.draw_totals(draw.key))
 }
 
 /// What all draws keep, by the entries of both catalogs.

@@ -226,7 +226,7 @@ impl World {
         let Some(first) = self.at_rest() else { return true };
         let writes = |actor: ActorId| self.replicas.iter().any(|replica| replica.journals().contains(&actor));
         let one = |order: &OrderId| {
-            let steps = first.disk.fold.advances.get(order).map(Vec::as_slice).unwrap_or_default();
+            let steps = first.disk.fold.advances.get(order).map_or_default(Vec::as_slice);
             let live = first.disk.fold.live_sellers(*order);
             let valid = usize::from(domain::fulfilment::reached(steps) != Fulfilment::Cancelled);
             live.len() >= valid && !live[valid..].iter().any(|actor| writes(*actor))

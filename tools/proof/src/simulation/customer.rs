@@ -19,7 +19,7 @@ type Seen = BTreeMap<ItemId, Versions>;
 /// Buys and looks at books until the task is dropped.
 pub(super) async fn shop(world: Rc<World>, number: u64) {
     let mut seen = Seen::new();
-    for purchase in 0.. {
+    for purchase in 0..=u128::MAX {
         let pause = world.pause(20, 500);
         world.executor.sleep(pause).await;
         let frontend = world.frontends[usize::try_from(world.pick(2)).unwrap_or(0)].clone();

@@ -265,6 +265,6 @@ impl World {
 
     /// Returns the trace so far.
     pub(super) fn trace(&self) -> Vec<String> {
-        self.trace.as_ref().map(|trace| trace.borrow().clone()).unwrap_or_default()
+        self.trace.as_ref().map_or_default(|trace| trace.borrow().clone())
     }
 }

@@ -12,7 +12,7 @@ fn read(file: &[u8]) -> Vec<String> {
     };
     let rows = books.by_ref().map(|row| match row {
         Ok(book) => {
-            let price = book.fields.cost.map(|price| price.to_string()).unwrap_or_default();
+            let price = book.fields.cost.map_or_default(|price| price.to_string());
             format!("{}: {} {price}", book.at, book.fields.title.unwrap_or_default())
         }
         Err(bad) => bad.to_string(),

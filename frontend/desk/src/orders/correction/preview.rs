@@ -63,7 +63,7 @@ impl Preview {
         paragraphs.push(if is_told { texts.desk_outcomes().customer_is_told() } else { words.not_told() }.into());
         Ok(Self {
             paragraphs,
-            warnings: recipient.map(|recipient| doubts(form, &changed, recipient)).unwrap_or_default(),
+            warnings: recipient.map_or_default(|recipient| doubts(form, &changed, recipient)),
             total_before: texts.money(order.payable_amounts().total_cents(), currency),
             totals: Totals::new(
                 texts,

@@ -98,11 +98,11 @@ async fn load_chunk(
 
 fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order, customer }: &ListedOrder) -> String {
     let settings = shop.settings.current();
-    let country = order.taxes().country.map(String::from).unwrap_or_default();
-    let customer = customer.as_ref().map(row::name).unwrap_or_default();
-    let invoice = order.invoice().map(Document::number).unwrap_or_default();
+    let country = order.taxes().country.map_or_default(String::from);
+    let customer = customer.as_ref().map_or_default(row::name);
+    let invoice = order.invoice().map_or_default(Document::number);
     let method = order.terms.as_ref().map_or("", |terms| payment_method::form_value(terms.payment));
-    let reference = order.charges().first().map(|charge| charge.payment.to_string()).unwrap_or_default();
+    let reference = order.charges().first().map_or_default(|charge| charge.payment.to_string());
     let row = |line: &SoldLine, title: &str, state: Fulfilment, copies: u32| {
         let is_cancelled = state == Fulfilment::Cancelled;
         let returns = || order.returns(line.item).filter(|_| !is_cancelled);

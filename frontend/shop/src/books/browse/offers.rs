@@ -58,7 +58,7 @@ impl Browse {
         let shared = if isbns.is_empty() {
             Vec::new()
         } else {
-            self.list(ListKey::Offers(isbns), seen).await.map(|found| found.value).unwrap_or_default()
+            self.list(ListKey::Offers(isbns), seen).await.map_or_default(|found| found.value)
         };
         let title = |book: &Arc<Book>| {
             let isbn = book.state().isbn.value;

@@ -75,6 +75,6 @@ impl Browse {
     }
 
     async fn related(&self, item: ItemId, seen: &Seen) -> Vec<Arc<Book>> {
-        self.list(ListKey::Related { item, limit: ROW }, seen).await.map(|found| found.value).unwrap_or_default()
+        self.list(ListKey::Related { item, limit: ROW }, seen).await.map_or_default(|found| found.value)
     }
 }

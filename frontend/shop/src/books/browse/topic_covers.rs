@@ -32,7 +32,7 @@ impl Browse {
         let request =
             SearchRequest { topic: Some(topic.into()), limit: CANDIDATES, by_title: true, ..SearchRequest::default() };
         let found = tokio::time::timeout(TIMEOUT, self.cached_search(request, &Seen::default())).await;
-        let mut books = found.ok().and_then(Result::ok).map(|found| found.value.books).unwrap_or_default();
+        let mut books = found.ok().and_then(Result::ok).map_or_default(|found| found.value.books);
         books.sort_by_key(|book| book.state().cover.value.is_none());
         books.truncate(COVERS);
         // The index may not have a new topic yet.

@@ -283,7 +283,7 @@ impl CartOrders {
                 cart.set(author.actor, &name, RESTORE, &at_ms.to_string(), author.stamp)?;
             }
         }
-        let fields = cart.lines().remove(&name).map(|line| line.fields).unwrap_or_default();
+        let fields = cart.lines().remove(&name).map_or_default(|line| line.fields);
         let field = field_of(key);
         if !fields.contains_key(&field) && fields.len() <= MAX_KEYS {
             cart.set(author.actor, &name, &field, "", author.stamp)?;

@@ -5,8 +5,8 @@
 //! timeout.
 
 use super::spelling::{forms, normalised};
-use argon2::Argon2;
-use argon2::password_hash::{Error, PasswordHash, PasswordHasher as _, PasswordVerifier as _, SaltString};
+use argon2::password_hash::Error;
+use argon2::{Argon2, PasswordHash, PasswordHasher as _, PasswordVerifier as _};
 use domain::account::Password;
 use std::sync::Arc;
 use std::time::Duration;
@@ -37,7 +37,7 @@ pub(super) struct StoredPassword {
 }
 
 impl StoredPassword {
-    fn to_compare(&self) -> Result<PasswordHash<'_>, Error> {
+    fn to_compare(&self) -> Result<PasswordHash, Error> {
         let hash = PasswordHash::new(&self.hash)?;
         let normalised = self.normalised.as_deref().and_then(|normalised| PasswordHash::new(normalised).ok());
         Ok(normalised.filter(|normalised| normalised.salt == hash.salt).unwrap_or(hash))
@@ -85,8 +85,9 @@ impl Passwords {
 }
 
 fn hash(password: &Password) -> Result<StoredPassword, Error> {
-    let salt = SaltString::encode_b64(Uuid::new_v4().as_bytes())?;
-    let hash = |text: &str| Ok::<_, Error>(Argon2::default().hash_password(text.as_bytes(), &salt)?.to_string());
+    let salt = Uuid::new_v4().into_bytes();
+    let hash =
+        |text: &str| Ok::<_, Error>(Argon2::default().hash_password_with_salt(text.as_bytes(), &salt)?.to_string());
     let (typed, normalised) = (password.expose(), normalised(password.expose()));
     let differs = normalised != typed;
     Ok(StoredPassword { hash: hash(typed)?, normalised: differs.then(|| hash(&normalised)).transpose()? })
@@ -98,7 +99,7 @@ fn is_right(password: &Password, kept: &StoredPassword) -> Result<bool, Error> {
         // The parameters come from the stored hash, so that later releases can raise the cost.
         match Argon2::default().verify_password(form.as_bytes(), &kept) {
             Ok(()) => return Ok(true),
-            Err(Error::Password) => (),
+            Err(Error::PasswordInvalid) => (),
             Err(error) => return Err(error),
         }
     }
@@ -116,8 +117,7 @@ mod tests {
 
     /// Hashes a password as the first release did.
     fn kept_before(text: &str) -> StoredPassword {
-        let salt = SaltString::encode_b64(b"a salt for tests").expect("a salt");
-        let hash = Argon2::default().hash_password(text.as_bytes(), &salt).expect("hashed");
+        let hash = Argon2::default().hash_password_with_salt(text.as_bytes(), b"a salt for tests").expect("hashed");
         StoredPassword { hash: hash.to_string(), normalised: None }
     }
 
@@ -128,6 +128,14 @@ mod tests {
         assert!(kept.normalised.is_none() && hash(&password("correct horse")).expect("hashed") != kept);
         assert_eq!(is_right(&password("correct horse"), &kept), Ok(true));
         assert_eq!(is_right(&password("Correct horse"), &kept), Ok(false));
+    }
+
+    #[test]
+    fn stored_hashes_are_those_of_the_reference_implementation() {
+        let hash = "$argon2id$v=19$m=19456,t=2,p=1$YSBzYWx0IGZvciB0ZXN0cw$fkpkEnY9vZPzLjZrdqTGDEJ9LyUQnrfIFV73nkfsI5E";
+        assert_eq!(kept_before("correct horse").hash, hash);
+        let kept = StoredPassword { hash: hash.into(), normalised: None };
+        assert_eq!(is_right(&password("correct horse"), &kept), Ok(true));
     }
 
     #[test]

@@ -72,7 +72,7 @@ impl OperatorSession {
 
     fn written(&self) -> String {
         let who = URL_SAFE_NO_PAD.encode(self.who.as_str());
-        let staff = self.staff.map(|version| format!(".{version}")).unwrap_or_default();
+        let staff = self.staff.map_or_default(|version| format!(".{version}"));
         format!("{}.{}.{who}{staff}", self.id.simple(), self.since_s)
     }
 

@@ -56,7 +56,7 @@ impl Queues {
         let items: Vec<ItemId> = lines.iter().map(|line| line.item).collect();
         let (stocks, demand) = futures::join!(self.catalogs.reachable_stock(&items), self.orders.demand());
         // Without the demand, the catalog still refuses a line that exceeds the stock.
-        let awaited = demand.map(|demand| demand.value.missing).unwrap_or_default();
+        let awaited = demand.map_or_default(|demand| demand.value.missing);
         let outages = stocks.iter().map(|stock| Outage::new(lines, stock, &awaited));
         outages.min_by_key(|outage| outage.unconfirmed.len() + outage.shortfalls.len()).unwrap_or_default()
     }

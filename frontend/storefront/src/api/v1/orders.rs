@@ -58,7 +58,7 @@ async fn create_order(
     if !shop.people.accounts.session_is_valid_or_unknown(session.as_ref().and_then(Session::member)).await {
         return Err(Problem::definite(401, ProblemKind::NotSignedIn, SESSION_ENDED));
     }
-    let buyer = session.as_ref().map(Session::buyer).unwrap_or_default();
+    let buyer = session.as_ref().map_or_default(Session::buyer);
     let mut unseen = Seen::default();
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
     let contents =

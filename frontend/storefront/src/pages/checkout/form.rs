@@ -134,7 +134,7 @@ impl CheckoutForm {
         let form = Self {
             customer: CustomerForm::from_customer(&own),
             handover: if can_deliver { DELIVERY } else { COLLECTION }.into(),
-            payment: customer.payment.map(payment_method::form_value).unwrap_or_default().into(),
+            payment: customer.payment.map_or_default(payment_method::form_value).into(),
             ..Self::default()
         };
         form.with_company_shown()
@@ -158,7 +158,7 @@ impl CheckoutForm {
             ("token", self.token),
             ("key", self.key),
             ("lines", self.lines.unwrap_or_default()),
-            ("total", self.total.map(|cents| cents.to_string()).unwrap_or_default()),
+            ("total", self.total.map_or_default(|cents| cents.to_string())),
             ("amount", self.amount),
             ("prices", self.prices),
             ("awaited", self.awaited),

@@ -138,10 +138,10 @@ impl CustomerFields {
                 errors,
             ),
             delivery: customer.delivery_fields(texts, &offered, false, errors),
-            delivery_country: form.destination(settings).map(|place| place.country.into()).unwrap_or_default(),
+            delivery_country: form.destination(settings).map_or_default(|place| place.country.into()),
             company: customer.company_fields(texts, !settings.is_american(), errors),
             billing: customer.billing_fields(texts, home, errors),
-            billing_country: customer.billing.country().or(home).map(String::from).unwrap_or_default(),
+            billing_country: customer.billing.country().or(home).map_or_default(String::from),
         }
     }
 }

@@ -47,7 +47,7 @@ enum Failure {
     /// The key has already made this order, of other books.
     OtherOrder(OrderId),
     /// The list has nothing to give.
-    Gift(GiftSource, GiftRefusal),
+    Gift(GiftSource, Box<GiftRefusal>),
     /// A catalog that does not respond holds the copies of this book.
     HeldElsewhere(ItemId, Problem),
     /// The same request may succeed later.
@@ -251,7 +251,7 @@ impl CheckoutVisit<'_> {
         let cart = self.source.load(self.shop, &self.session).await?;
         let lines = cart.offered_lines().unwrap_or_default();
         let lines = self.shop.buying.checkout.quote_for(&lines, Some(recipient), &self.session.seen).await;
-        Ok(lines.map(|lines| order_totals(recipient, &lines).collect()).unwrap_or_default())
+        Ok(lines.map_or_default(|lines| order_totals(recipient, &lines).collect()))
     }
 
     async fn buy_cart(
@@ -295,7 +295,7 @@ impl CheckoutVisit<'_> {
         let (shop, texts) = (self.shop, visitor::texts(self.request));
         let refuse = |refusal| match refusal {
             GiftRefusal::Failed(problem) => Failure::Temporary(problem),
-            refusal @ GiftRefusal::WithMessage(..) => Failure::Gift(source.clone(), refusal),
+            refusal @ GiftRefusal::WithMessage(..) => Failure::Gift(source.clone(), Box::new(refusal)),
         };
         let (gift, marked) = give::load_gift(shop, texts, &source).await.map_err(refuse)?;
         let giver = self.session.buyer();

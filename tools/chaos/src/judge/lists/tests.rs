@@ -66,7 +66,7 @@ impl History {
     }
 
     fn happens(&mut self, put: &Put) {
-        let context = put.saw.as_ref().map(|seen| seen.context.clone()).unwrap_or_default();
+        let context = put.saw.as_ref().map_or_default(|seen| seen.context.clone());
         let lines = put.items.iter().map(|item| (item.clone(), Line::from_count(1))).collect();
         self.state.put(GATEWAY, &context, &lines, 1).expect("an edit");
     }
