@@ -90,19 +90,11 @@ impl Connection {
             parameters = vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
         }
         let message = letter.format(self.from.clone(), to.clone()).ok_or(SendError::Address)?;
-        let content = content(&message).ok_or(SendError::Address)?;
         run(Stage::Sender, COMMAND_TIMEOUT, self.smtp.command(Mail::new(Some(from), parameters))).await?;
         run(Stage::Recipient, COMMAND_TIMEOUT, self.smtp.command(Rcpt::new(to, Vec::new()))).await?;
         run(Stage::Content, COMMAND_TIMEOUT, self.smtp.command(Data)).await?;
-        run(Stage::Content, CONTENT_TIMEOUT, self.smtp.command(content)).await.map(drop)
+        run(Stage::Content, CONTENT_TIMEOUT, self.smtp.message(&message)).await.map(drop)
     }
-}
-
-/// Returns a message as it follows `DATA`: with doubled dots at the beginning of lines, and with its end (RFC 5321 §4.5.2).
-///
-/// lettre writes the end by itself. TCP holds that back until the server has acknowledged the rest, which it delays by 40 ms.
-pub(crate) fn content(message: &[u8]) -> Option<String> {
-    Some(str::from_utf8(message).ok()?.replace("\r\n.", "\r\n..") + "\r\n.\r\n")
 }
 
 async fn greet(Server { host, port }: &Server, hello: &ClientId) -> Result<AsyncSmtpConnection, Error> {

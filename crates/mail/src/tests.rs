@@ -4,6 +4,10 @@ use super::*;
 use smtp_sink::SmtpSink;
 
 async fn send(sink: &SmtpSink, from: &str, to: &str, text: &str) -> Result<(), SendError> {
+    send_with_body(sink, from, to, text, "").await
+}
+
+async fn send_with_body(sink: &SmtpSink, from: &str, to: &str, text: &str, body: &str) -> Result<(), SendError> {
     let server = sink.address().parse().expect("a server");
     let sender = Sender { server, user: "shop", password: "secret", name: text, address: from };
     let letter = Letter {
@@ -11,7 +15,7 @@ async fn send(sink: &SmtpSink, from: &str, to: &str, text: &str) -> Result<(), S
         id: "1".into(),
         to: to.into(),
         subject: text.into(),
-        text: String::new(),
+        text: body.into(),
         html: String::new(),
         logo: None,
         pdfs: Vec::new(),
@@ -89,8 +93,10 @@ async fn the_same_reply_is_final_only_for_the_recipient() {
     }
 }
 
-#[test]
-fn a_line_with_a_dot_does_not_end_the_mail() {
-    let content = connection::content(b"Subject: a\r\n\r\n.\r\n.b. c");
-    assert_eq!(content.as_deref(), Some("Subject: a\r\n\r\n..\r\n..b. c\r\n.\r\n"));
+#[tokio::test]
+async fn a_line_with_a_dot_does_not_end_the_mail() {
+    let sink = SmtpSink::start().expect("a free port");
+    assert_eq!(send_with_body(&sink, "shop@example.org", "ada@example.org", "Hello", "a\n.\n.b. c").await, Ok(()));
+    let mail = &sink.mails()[0];
+    assert!(mail.text.replace('\r', "").contains("\na\n.\n.b. c"), "{}", mail.text);
 }
