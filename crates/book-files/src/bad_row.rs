@@ -48,3 +48,11 @@ pub(crate) fn io_message(error: impl Borrow<io::Error>) -> Message {
     let error = error.borrow();
     error.get_ref().and_then(|inner| inner.downcast_ref().cloned()).unwrap_or_else(|| Message::text(error))
 }
+
+/// Returns what is wrong with a file's XML. The error's own text says no more than "ill-formed XML".
+pub(crate) fn xml_message(error: &quick_xml::Error) -> Message {
+    match error {
+        quick_xml::Error::Io(error) => io_message(&**error),
+        _ => Message::text(std::error::Error::source(error).unwrap_or(error)),
+    }
+}

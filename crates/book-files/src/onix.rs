@@ -19,7 +19,7 @@ pub(super) mod write;
 use super::bounded::Bounded;
 use super::source::Text;
 use super::{Found, Position, ReadOptions, entities, markup as text};
-use crate::bad_row::io_message;
+use crate::bad_row::xml_message;
 use domain::message::{FieldName, Message, OnixError, ReadingNote};
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Error, Reader};
@@ -258,8 +258,7 @@ fn cut_off() -> Stop {
 }
 
 fn unreadable(error: &Error, position: u64) -> Stop {
-    let reason = if let Error::Io(error) = error { io_message(&**error) } else { Message::text(error) };
-    Stop::File(Message::AfterBytes(position, Box::new(reason)))
+    Stop::File(Message::AfterBytes(position, Box::new(xml_message(error))))
 }
 
 /// Accepts a document type, which is not loaded, but rejects entity declarations: their expansion could use all memory.

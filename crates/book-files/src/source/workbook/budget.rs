@@ -1,7 +1,8 @@
 //! Limits the bytes that a workbook unpacks to, and the memory that its reader takes.
 
 use super::sheets::Stop;
-use super::{too_large, unreadable};
+use super::{damaged, too_large};
+use crate::bad_row::xml_message;
 use crate::bounded::Bounded;
 use domain::message::WorkbookError;
 use std::io::{self, BufReader, ErrorKind, Read};
@@ -74,6 +75,6 @@ pub(super) fn xml_error(error: quick_xml::Error) -> Stop {
     let is_too_large = |error: &Arc<io::Error>| error.kind() == ErrorKind::FileTooLarge;
     match error {
         quick_xml::Error::Io(error) if is_too_large(&error) => too_large(WorkbookError::LongText),
-        error => unreadable(error),
+        error => damaged(xml_message(&error)),
     }
 }
