@@ -3,7 +3,7 @@
 use launch::Program;
 use std::path::{Path, PathBuf};
 
-/// Returns the program `bookend` from `BIN_DIR` if that is set, otherwise from the directory of the running test.
+/// Returns the program `bookend` from `BIN_DIR` if that is set, otherwise from the build of the running test.
 ///
 /// # Panics
 /// If the program does not exist.
@@ -16,10 +16,10 @@ pub fn programs() -> PathBuf {
     if let Some(directory) = std::env::var_os("BIN_DIR") {
         return directory.into();
     }
-    // The test is target/<profile>/deps/<test>.
+    // The test is target/<profile>/build/<package>/<hash>/out/<test>.
     let test = std::env::current_exe().expect("a running program has a path");
-    let profile = test.parent().and_then(Path::parent).expect("tests run from target/<profile>/deps");
-    profile.to_owned()
+    let build = test.ancestors().find(|directory| directory.ends_with("build"));
+    build.and_then(Path::parent).expect("tests run from target/<profile>/build").to_owned()
 }
 
 /// Returns the root of the repository.

@@ -201,7 +201,6 @@ impl Browser<'_> {
         }
         let picture = self.get("/screenshot").await;
         let bytes = base64::engine::general_purpose::STANDARD.decode(picture.as_str().expect("a text"));
-        // Programs are in target/<profile>/deps/.
         let directory = crate::programs().parent().expect("programs are in target/<profile>").join("browser");
         let directory = if self.driver.engine() == Engine::Firefox { directory.join("firefox") } else { directory };
         fs::create_dir_all(&directory).expect("target/ can be written");

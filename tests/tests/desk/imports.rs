@@ -2,6 +2,7 @@
 
 use crate::page_text::assert_page;
 use crate::small_shop;
+use http_body_util::BodyExt as _;
 use reqwest::Method;
 use reqwest::header::ACCEPT;
 use std::fmt::Write as _;
@@ -90,7 +91,8 @@ async fn an_import_needs_a_desk_session_and_a_valid_form() {
     // A file is refused before it is read if its declared size is too large.
     let huge =
         browser.request(Method::POST, "/desk/imports").header("content-type", "multipart/form-data; boundary=edge");
-    let huge = browser.send(huge.header("content-length", 400_u64 << 20).body(file(&token))).await;
+    let unfinished = reqwest::Body::wrap(reqwest::Body::from(file(&token)).with_trailers(std::future::pending()));
+    let huge = browser.send(huge.header("content-length", 400_u64 << 20).body(unfinished)).await;
     huge.has_status(413);
     assert!(browser.opens("/desk/imports").await.text.contains("No files have been uploaded"), "nothing was begun");
     for path in ["/desk/imports", "/desk/imports/catalogA/x", "/desk/imports/catalogA/x/bad.csv"] {
