@@ -149,14 +149,14 @@ impl Machines {
             write(&format!("bin/{program}"), include_str!("stand-in.sh"), 0o755);
         }
         write("bin/log-in", include_str!("log-in.sh"), 0o755);
+        write("ssh-server.sh", include_str!("ssh-server.sh"), 0o644);
         let key = fs::read_to_string(folder.join("key.pub")).expect("a key");
         let key = format!("command=\"{}\" {key}", path("bin/log-in"));
         for number in numbers {
             write(&format!("home{number}/.ssh/authorized_keys"), &key, 0o600);
             let home = path(&format!("home{number}"));
-            let script = "mount --bind \"$0\" ~ && exec dropbear -F -s -r \"$1\" -p 22 -P \"$0/pid\"";
             let mut server = self.command(number, Path::new("sh"));
-            server.args(["-c", script, &home, &path("host")]).stdin(Stdio::null()).stderr(Stdio::null());
+            server.args([&path("ssh-server.sh"), &home, &path("host")]).stdin(Stdio::null()).stderr(Stdio::null());
             self.ssh_servers.push(server.spawn().expect("a shell"));
             self.wait_for_ssh(number);
         }
