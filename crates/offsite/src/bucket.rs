@@ -14,7 +14,7 @@ use reqwest::header::ETAG;
 use reqwest::redirect::Policy;
 use reqwest::{Client, Method, Url};
 use retries::{RETRY_TIME, SHORT_RETRY_TIME};
-use rusty_s3::actions::{CreateMultipartUpload, ListObjectsV2};
+use rusty_s3::actions::{CreateMultipartUpload, ListObjectsV2, ListObjectsV2Response};
 use rusty_s3::{Credentials, S3Action, UrlStyle};
 use serde::{Deserialize, Serialize};
 use std::fs::File;
@@ -143,8 +143,7 @@ impl Bucket {
                 action.with_continuation_token(token.clone());
             }
             let reply = self.call(Method::GET, &action, &[], TIMEOUT).await?;
-            let text = with_namespace(&reply.text, "ListBucketResult");
-            let page = ListObjectsV2::parse_response(&text).map_err(|_| unexpected("the list of files"))?;
+            let page = read_page(&reply.text)?;
             let relative = |key: &str| key.strip_prefix(folder).map(str::to_owned);
             let files = page.contents.iter().filter_map(|file| Some((relative(&file.key)?, file.size.unwrap_or(0))));
             listing.files.extend(files);
@@ -292,6 +291,13 @@ fn read_part(file: &File, offset: u64, length: u64) -> Result<Vec<u8>, Failure> 
     Ok(bytes)
 }
 
+/// Reads a page of a listing. Its dates are not needed, and `rusty_s3` would refuse the page for one in an unusual form.
+fn read_page(xml: &str) -> Result<ListObjectsV2Response, Failure> {
+    let xml = xml.replace("<LastModified>", "<Unused>").replace("</LastModified>", "</Unused>");
+    ListObjectsV2::parse_response(&with_namespace(&xml, "ListBucketResult"))
+        .map_err(|_| unexpected("the list of files"))
+}
+
 /// Puts a document into Amazon's namespace, the only one that `rusty_s3` reads. Google has another, and some services have none.
 fn with_namespace(xml: &str, root: &str) -> String {
     let tag = xml.split_once(&format!("<{root}")).and_then(|(_, rest)| rest.split_once('>'));
@@ -310,6 +316,14 @@ fn unexpected(what: &str) -> Failure {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_listing_is_read_whatever_form_its_dates_have() {
+        let file = "<Key>a</Key><LastModified>Fri, 08 Jan 2027 10:00:00 GMT</LastModified><Size>3</Size>";
+        let page =
+            read_page(&format!("<ListBucketResult><Contents>{file}</Contents></ListBucketResult>")).expect("read");
+        assert_eq!((page.contents[0].key.as_str(), page.contents[0].size), ("a", Some(3)));
+    }
 
     #[test]
     fn the_address_of_the_bucket_itself_works_as_an_endpoint() {
