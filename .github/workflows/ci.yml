@@ -29,7 +29,7 @@ jobs:
       # For actionlint, cargo-deny and MinIO, which Debian lacks.
       - uses: mamba-org/setup-micromamba@v3
       - run: cargo install --locked cargo-nextest
-      - run: .ci/run
+      - run: REQUIRE_NODE=1 .ci/run
 
   # Apart from `.ci/run`, because a new advisory can fail a commit that has passed before.
   advisories:
