@@ -1,5 +1,6 @@
 //! Requests to one library: one a second, and five seconds for each.
 
+use percent_encoding::{CONTROLS, utf8_percent_encode};
 use reqwest::header::USER_AGENT;
 use reqwest::redirect::Policy;
 use reqwest::{Client, StatusCode};
@@ -40,7 +41,7 @@ impl Service {
         drop(next_request);
         let response = client
             .get(format!("{}{path}", self.origin))
-            .header(USER_AGENT, format!("Bookend ({contact})"))
+            .header(USER_AGENT, format!("Bookend ({})", utf8_percent_encode(contact, CONTROLS)))
             .send()
             .await?;
         if response.status() == StatusCode::NOT_FOUND {

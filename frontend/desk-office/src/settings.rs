@@ -68,7 +68,7 @@ fn saved_notice(desk: &Desk) -> Option<Notice> {
 
 /// Saves the settings that the administrator has changed, all or none. Those that the form omits stay.
 pub(super) async fn change(AdministratorForm(desk, fields): AdministratorForm<BTreeMap<String, String>>) -> PageResult {
-    let settings = desk.shop.settings.loaded().await.map_err(Problem::from)?;
+    let settings = desk.loaded_settings().await?;
     let mut submission = Submission::read(&desk, fields, &settings)?;
     if submission.action == Action::TestKey {
         submission.section = Some(SettingsSection::Payment);

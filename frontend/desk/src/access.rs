@@ -59,7 +59,7 @@ impl Desk {
 
     /// Like [`Self::settings`], but fails if they have never been read.
     pub async fn loaded_settings(&self) -> Result<Arc<ShopSettings>, Problem> {
-        Ok(self.shop.settings.loaded().await?)
+        Ok(self.shop.settings.loaded_for_editing().await?)
     }
 
     /// Formats an amount in the shop's currency and the operator's language.

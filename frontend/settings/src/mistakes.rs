@@ -3,6 +3,7 @@
 //! The desk refuses to save them. Those that are stored already stay in force, and `/desk/today` warns about them: a shop must not
 //! lose its settings to a stricter check.
 
+use super::rows::suppliers::is_wrong_email;
 use super::{Setting, SettingError, ShopSettings};
 use domain::Money;
 use domain::calendar::Date;
@@ -29,7 +30,9 @@ impl ShopSettings {
         mistakes
             .chain(self.return_mistake(texts))
             .chain(self.url_mistake(texts))
+            .chain(self.sender_mistake(texts))
             .chain(self.supplier_mistake(texts))
+            .chain(self.supplier_email_mistake(texts))
             .collect()
     }
 
@@ -44,7 +47,7 @@ impl ShopSettings {
                     && changed.iter().any(|one| {
                         PAYMENT_SETTINGS.contains(one) || matches!(one, Setting::Delivery | Setting::StripeKey)
                     }))
-                || (error.setting == Setting::Url && changed.contains(&Setting::Smtp))
+                || (matches!(error.setting, Setting::Url | Setting::Email) && changed.contains(&Setting::Smtp))
                 || (changed.contains(&Setting::StripeKey) && KEY_SETTINGS.contains(&error.setting))
         };
         self.mistakes(self.today(), currency, texts).into_iter().filter(is_new).collect()
@@ -61,6 +64,16 @@ impl ShopSettings {
         let message = || texts.desk_supply().needs_supplier().into();
         (self.offers_sold_out() && self.suppliers().is_empty())
             .then(|| SettingError { setting: Setting::OffersSoldOut, message: message() })
+    }
+
+    fn supplier_email_mistake(&self, texts: Texts) -> Option<SettingError> {
+        let supplier = self.suppliers().iter().find(|supplier| is_wrong_email(&supplier.email))?;
+        Some(SettingError { setting: Setting::Suppliers, message: texts.desk_supply().wrong_email_of(&supplier.name) })
+    }
+
+    fn sender_mistake(&self, texts: Texts) -> Option<SettingError> {
+        (!self.text(Setting::Smtp).is_empty() && !mail::is_address(self.text(Setting::Email)))
+            .then(|| SettingError { setting: Setting::Email, message: texts.setup().no_sender().into() })
     }
 
     fn url_mistake(&self, texts: Texts) -> Option<SettingError> {
@@ -144,6 +157,21 @@ mod tests {
             refused(&[(Setting::DeliveryPayments, "in-advance")], Setting::Bank, "€"),
             [Setting::DeliveryPayments]
         );
+    }
+
+    /// Version 0.6.0 has stored such addresses.
+    #[test]
+    fn an_address_that_gets_no_mail_can_be_read_but_not_saved() {
+        use Setting::{Email, Smtp, Suppliers, Url};
+        let values = [
+            (Smtp, "mail.example.org"),
+            (Url, "https://example.org"),
+            (Email, "shop@my_books.example"),
+            (Suppliers, "Zinn; orders@my_wholesaler.example; 17:00; 1"),
+        ];
+        for (changed, expected) in [(Hours, &[][..]), (Email, &[Email]), (Smtp, &[Email]), (Suppliers, &[Suppliers])] {
+            assert_eq!(refused(&values, changed, "€"), expected, "{changed:?}");
+        }
     }
 
     #[test]

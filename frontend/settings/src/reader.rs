@@ -88,7 +88,7 @@ impl Reader<'_> {
         }
         let needs = [
             (Setting::Smtp, text(Setting::Smtp).parse::<mail::Server>().is_ok(), texts.setup().no_mail_server()),
-            (Setting::Email, mail::is_address(text(Setting::Email)), texts.setup().no_sender()),
+            (Setting::Email, text(Setting::Email).contains('@'), texts.setup().no_sender()),
             (
                 Setting::Url,
                 text(Setting::Url).is_empty() || text(Setting::Url).parse::<ShopUrl>().is_ok(),

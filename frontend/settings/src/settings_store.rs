@@ -83,8 +83,18 @@ impl SettingsStore {
     /// The last known settings, for orders, invoices and mails, which must not take unread settings for empty ones.
     ///
     /// # Errors
-    /// [`ObjectsError`] if this frontend has never read them, and can't now.
+    /// [`ObjectsError`] if this frontend has never read them and can't now, or has never understood them.
     pub async fn loaded(&self) -> Result<Arc<ShopSettings>, ObjectsError> {
+        let settings = self.loaded_for_editing().await?;
+        let is_unread = |(table, read): &(Contents, _)| table.exists() && Arc::ptr_eq(read, &self.defaults);
+        if self.cached.borrow().as_ref().is_some_and(is_unread) { Err(ObjectsError::Unreachable) } else { Ok(settings) }
+    }
+
+    /// Like [`Self::loaded`], but returns the defaults for stored settings that are not valid, so that staff can correct them.
+    ///
+    /// # Errors
+    /// [`ObjectsError`] if this frontend has never read them, and can't now.
+    pub async fn loaded_for_editing(&self) -> Result<Arc<ShopSettings>, ObjectsError> {
         let complete = || self.is_loaded().then(|| self.current()).filter(|settings| !settings.awaits_zip_table());
         if let Some(settings) = complete() {
             return Ok(settings);
@@ -188,7 +198,7 @@ impl SettingsStore {
                 }
                 // Another version of the program may have written them.
                 Err(errors) => {
-                    tracing::warn!(?errors, "the shop's settings are not valid here; keeping the previous ones");
+                    tracing::warn!(?errors, "the shop's settings are not valid here, so correct them at the desk; until then, the previous ones stay, or the checkout waits");
                 }
             }
         });

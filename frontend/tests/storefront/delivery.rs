@@ -68,6 +68,28 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
 }
 
 #[actix_web::test]
+async fn no_order_is_priced_without_the_stored_settings_and_staff_can_correct_them() {
+    let stage = Stage::open().await;
+    let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
+    guest.puts_in(1, 1).await;
+    let page = guest.opens("/checkout").await;
+    let from_another_version = |edit: &mut store::Edit| {
+        for (name, text) in [("country", "DE"), ("vat", "DE seven")] {
+            edit.put(&store::Kind::long_text(""), name, &text.to_owned());
+        }
+    };
+    stage.shops[0].settings.change(from_another_version).await.expect("stored");
+    let collection = [("handover", "collection"), ("name", "Ada"), ("email", "ada@example.org")];
+    let waiting = orders(&mut guest, &page, &collection).await;
+    assert_eq!((waiting.status, stage.world.orders()), (503, 0), "{waiting:?}");
+
+    assert_eq!(sets(&mut operator, &stage, &[("vat", "DE 7")]).await.status, 303);
+    let page = guest.opens("/checkout").await;
+    let bought = orders(&mut guest, &page, &collection).await;
+    assert!(guest.follows(&bought).await.body.contains("Includes 7% VAT"));
+}
+
+#[actix_web::test]
 async fn a_delivery_cost_that_the_page_did_not_show_is_not_charged() {
     let stage = Stage::open().await;
     let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));

@@ -97,6 +97,7 @@ async fn libraries_fill_the_form_while_the_owner_allows_it() {
         ("200 OK", r#"{"name": "Ann Lee"}"#.into()),
     ])
     .await;
+    service.submits("/desk/settings", &[("email", "shop@bücher.example")]).await;
     // The second answer comes from the cache.
     for _ in 0..2 {
         assert_eq!(
@@ -112,7 +113,7 @@ async fn libraries_fill_the_form_while_the_owner_allows_it() {
             "GET /isbn/9780306406157.json",
             "GET /authors/OL1A.json",
             "GET /authors/OL2A.json",
-            "Bookend (shop@example.org)",
+            "Bookend (shop@b%C3%BCcher.example)",
         ],
     );
     service.submits("/desk/settings", &[("shop.ticks", "")]).await;

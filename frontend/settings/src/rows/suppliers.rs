@@ -26,8 +26,16 @@ pub(super) fn to_rows(text: &str) -> Vec<Row> {
 }
 
 pub(super) fn to_lines(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellErrors) -> Vec<String> {
+    for (index, _) in rows.iter().filter(|(_, row)| is_wrong_email(row.get(Column::Email))) {
+        errors.add(*index, Column::Email, texts.desk_supply().invalid_email());
+    }
     let line = |one: &Supplier| format!("{}; {}; {}; {}", one.name, one.email, one.cut_off_text(), one.working_days);
     parse(rows, texts, errors).iter().map(line).collect()
+}
+
+/// Reading leaves this check out, because the mail library may become stricter after an address was stored.
+pub(crate) fn is_wrong_email(email: &str) -> bool {
+    !email.is_empty() && (!mail::is_address(email) || email.contains(';'))
 }
 
 fn parse(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellErrors) -> Vec<Supplier> {
@@ -41,10 +49,6 @@ fn parse(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellErrors) -> Vec<S
         {
             errors.add(index, Column::Name, words.invalid_name());
         }
-        let email = row.get(Column::Email);
-        if !email.is_empty() && (!mail::is_address(email) || email.contains(';')) {
-            errors.add(index, Column::Email, words.invalid_email());
-        }
         let cut_off = Some(row.get(Column::CutOff)).filter(|text| !text.is_empty());
         let cut_off =
             cut_off.and_then(|text| errors.require(parse_time(text), index, Column::CutOff, words.invalid_cut_off()));
@@ -52,7 +56,7 @@ fn parse(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellErrors) -> Vec<S
         let working_days = errors.require(days, index, Column::WorkingDays, words.invalid_days()).unwrap_or_default();
         suppliers.push(Supplier {
             name: name.into(),
-            email: email.into(),
+            email: row.get(Column::Email).into(),
             cut_off,
             working_days,
             former_names: Vec::new(),

@@ -164,6 +164,9 @@ texts! {
         offers_sold_out_hint:
             en "New books with an ISBN are offered with the delivery time of the first supplier below. A book’s own supplier setting and a wholesaler’s list come first. Used copies, other goods and limited editions stay sold out, so mark signed books as “Only these copies”.",
             de "Neue Bücher mit ISBN werden mit der Lieferzeit des ersten Lieferanten angeboten. Die Einstellung am Buch und die Liste eines Großhändlers haben Vorrang. Gebrauchte Exemplare, andere Waren und limitierte Ausgaben bleiben ausverkauft. Kennzeichnen Sie signierte Bücher daher mit „Nur diese Exemplare“.";
+        wrong_email_of(supplier):
+            en "Correct the email address of the supplier {supplier}: no email can be sent to it.",
+            de "Korrigieren Sie die E-Mail-Adresse des Lieferanten {supplier}: An sie lässt sich keine E-Mail senden.";
         needs_supplier:
             en "Add a supplier, so that the website can say when sold-out books will come.",
             de "Tragen Sie einen Lieferanten ein, damit der Shop sagen kann, wann ausverkaufte Bücher kommen.";
