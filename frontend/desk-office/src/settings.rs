@@ -48,7 +48,7 @@ const WITH_PROPOSALS: &str = "with-proposals";
 pub(super) async fn show(Administrator(desk): Administrator) -> PageResult {
     // Another frontend may have changed the settings a moment ago.
     desk.shop.settings.refresh().await;
-    desk.loaded_settings().await?;
+    desk.settings_for_editing().await?;
     let section = SettingsSection::ALL.into_iter().find(|section| section.path() == desk.request.path());
     let page = SettingsPage::new(&desk, &Entries::from_store(&desk.shop, section)).await;
     Ok(page.with_notice(saved_notice(&desk)).show(StatusCode::OK))
@@ -68,7 +68,7 @@ fn saved_notice(desk: &Desk) -> Option<Notice> {
 
 /// Saves the settings that the administrator has changed, all or none. Those that the form omits stay.
 pub(super) async fn change(AdministratorForm(desk, fields): AdministratorForm<BTreeMap<String, String>>) -> PageResult {
-    let settings = desk.loaded_settings().await?;
+    let settings = desk.settings_for_editing().await?;
     let mut submission = Submission::read(&desk, fields, &settings)?;
     if submission.action == Action::TestKey {
         submission.section = Some(SettingsSection::Payment);

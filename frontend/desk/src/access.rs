@@ -59,6 +59,11 @@ impl Desk {
 
     /// Like [`Self::settings`], but fails if they have never been read.
     pub async fn loaded_settings(&self) -> Result<Arc<ShopSettings>, Problem> {
+        Ok(self.shop.settings.loaded().await?)
+    }
+
+    /// Like [`Self::loaded_settings`], for the pages on which staff can correct stored settings that are not valid.
+    pub async fn settings_for_editing(&self) -> Result<Arc<ShopSettings>, Problem> {
         Ok(self.shop.settings.loaded_for_editing().await?)
     }
 

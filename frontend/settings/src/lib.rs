@@ -93,6 +93,8 @@ pub struct ShopSettings {
     suppliers: Vec<Supplier>,
     /// Whether the shop has a key for online payments, but a currency that can't be named to the provider.
     has_unclear_currency: bool,
+    /// The stored texts, if they are not valid here and these settings only stand in for them.
+    unreadable: Option<SettingTexts>,
     deployment: Deployment,
 }
 
@@ -165,6 +167,11 @@ impl ShopSettings {
     /// The web address from the desk, or else the operator's; empty if there is neither.
     pub fn url(&self) -> &str {
         Some(self.text(Setting::Url)).filter(|url| !url.is_empty()).unwrap_or(&self.deployment.url)
+    }
+
+    /// Whether these are only the defaults, because the stored settings are not valid here. Nothing may be sold with them.
+    pub const fn are_unreadable(&self) -> bool {
+        self.unreadable.is_some()
     }
 
     pub const fn deployment(&self) -> &Deployment {

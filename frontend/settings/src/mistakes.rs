@@ -24,6 +24,11 @@ const KEY_SETTINGS: [Setting; 3] = [Setting::CollectionPayments, Setting::Delive
 impl ShopSettings {
     /// Returns the mistakes of these settings on a day.
     pub fn mistakes(&self, day: Date, currency: &str, texts: Texts) -> Vec<SettingError> {
+        if let Some(Err(errors)) = self.unreadable.clone().map(|values| Self::read(values, texts)) {
+            let explain =
+                |error: SettingError| SettingError { message: texts.setup().unreadable(&error.message), ..error };
+            return errors.into_iter().map(explain).collect();
+        }
         let mistakes = self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts));
         let mistakes = mistakes.chain(self.payment_mistakes(texts)).chain(self.key_mistakes(currency, texts));
         let mistakes = mistakes.chain(self.kind_mistakes(texts)).chain(self.reminder_mistake(texts));

@@ -63,6 +63,7 @@ impl ShopSettings {
             mails,
             suppliers,
             has_unclear_currency: false,
+            unreadable: None,
             deployment: crate::Deployment::default(),
         })
     }

@@ -83,19 +83,19 @@ impl SettingsStore {
     /// The last known settings, for orders, invoices and mails, which must not take unread settings for empty ones.
     ///
     /// # Errors
-    /// [`ObjectsError`] if this frontend has never read them and can't now, or has never understood them.
+    /// [`ObjectsError`] if this frontend has never read valid ones, and can't now.
     pub async fn loaded(&self) -> Result<Arc<ShopSettings>, ObjectsError> {
-        let settings = self.loaded_for_editing().await?;
-        let is_unread = |(table, read): &(Contents, _)| table.exists() && Arc::ptr_eq(read, &self.defaults);
-        if self.cached.borrow().as_ref().is_some_and(is_unread) { Err(ObjectsError::Unreachable) } else { Ok(settings) }
+        Some(self.loaded_for_editing().await?)
+            .filter(|settings| !settings.are_unreadable())
+            .ok_or(ObjectsError::Unreachable)
     }
 
-    /// Like [`Self::loaded`], but returns the defaults for stored settings that are not valid, so that staff can correct them.
+    /// Like [`Self::loaded`], but also returns [unreadable](ShopSettings::are_unreadable) settings, so that staff can correct them.
     ///
     /// # Errors
-    /// [`ObjectsError`] if this frontend has never read them, and can't now.
+    /// [`ObjectsError`] if this frontend has never reached the stored ones, and can't now.
     pub async fn loaded_for_editing(&self) -> Result<Arc<ShopSettings>, ObjectsError> {
-        let complete = || self.is_loaded().then(|| self.current()).filter(|settings| !settings.awaits_zip_table());
+        let complete = || self.has_table().then(|| self.current()).filter(|settings| !settings.awaits_zip_table());
         if let Some(settings) = complete() {
             return Ok(settings);
         }
@@ -103,8 +103,12 @@ impl SettingsStore {
         complete().ok_or(ObjectsError::Unreachable)
     }
 
-    /// Whether this frontend has read the settings, or the shop can't have any.
+    /// Whether this frontend has read valid settings, or the shop can't have any.
     pub fn is_loaded(&self) -> bool {
+        self.has_table() && !self.current().are_unreadable()
+    }
+
+    fn has_table(&self) -> bool {
         self.store.is_none() || self.cached.borrow().is_some()
     }
 
@@ -190,15 +194,23 @@ impl SettingsStore {
             if table.is_same(&before) || !table.exists() {
                 return;
             }
-            match self.read(record::texts(table, &self.cipher), ENGLISH) {
+            let values = record::texts(table, &self.cipher);
+            match self.read(values.clone(), ENGLISH) {
                 Ok(mut read) => {
                     read.pricing.zip_rates = Arc::clone(&settings.pricing.zip_rates);
                     read.loaded_zip_table.clone_from(&settings.loaded_zip_table);
                     *settings = Arc::new(read);
                 }
                 // Another version of the program may have written them.
+                Err(errors) if Arc::ptr_eq(settings, &self.defaults) || settings.are_unreadable() => {
+                    tracing::error!(
+                        ?errors,
+                        "the shop's settings are not valid here; correct them at the desk to sell again"
+                    );
+                    Arc::make_mut(settings).unreadable = Some(values);
+                }
                 Err(errors) => {
-                    tracing::warn!(?errors, "the shop's settings are not valid here, so correct them at the desk; until then, the previous ones stay, or the checkout waits");
+                    tracing::warn!(?errors, "the shop's settings are not valid here; keeping the previous ones");
                 }
             }
         });

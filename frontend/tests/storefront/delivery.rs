@@ -81,8 +81,12 @@ async fn no_order_is_priced_without_the_stored_settings_and_staff_can_correct_th
     stage.shops[0].settings.change(from_another_version).await.expect("stored");
     let collection = [("handover", "collection"), ("name", "Ada"), ("email", "ada@example.org")];
     let waiting = orders(&mut guest, &page, &collection).await;
-    assert_eq!((waiting.status, stage.world.orders()), (503, 0), "{waiting:?}");
+    let anonymous = stage.buy(1, "anonymous").await;
+    assert_eq!((waiting.status, anonymous.status, stage.world.orders()), (503, 503, 0), "{waiting:?} {anonymous:?}");
 
+    assert_eq!(sets(&mut operator, &stage, &[("hours", "9-5")]).await.status, 422);
+    let today = operator.opens("/desk/today").await;
+    assert!(today.body.contains("The shop can’t sell until you correct a saved setting."), "{today:?}");
     assert_eq!(sets(&mut operator, &stage, &[("vat", "DE 7")]).await.status, 303);
     let page = guest.opens("/checkout").await;
     let bought = orders(&mut guest, &page, &collection).await;

@@ -42,7 +42,7 @@ struct IndexRow {
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     // Another frontend may have changed the settings a moment ago.
     desk.shop.settings.refresh().await;
-    let settings = desk.loaded_settings().await?;
+    let settings = desk.settings_for_editing().await?;
     let (texts, words) = (desk.texts, desk.texts.desk_settings());
     let warnings = setup::warnings(&settings, &desk.shop.currency, texts);
     let section = |section: SettingsSection, icon| {

@@ -177,7 +177,7 @@ fn no_such_rate(desk: &Desk) -> Problem {
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     let RateQuery { country, name } = desk.query()?;
     desk.shop.settings.refresh().await;
-    let settings = desk.loaded_settings().await?;
+    let settings = desk.settings_for_editing().await?;
     let Draft { baseline, stored, .. } = desk.shop.settings.draft(&SettingsForm::default());
     let shown = stored[&Setting::Delivery].clone();
     let mut position = None;
@@ -197,7 +197,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
 
 /// Saves, moves or removes one rate.
 pub(crate) async fn change(AdministratorForm(desk, mut fields): AdministratorForm<Fields>) -> PageResult {
-    let settings = desk.loaded_settings().await?;
+    let settings = desk.settings_for_editing().await?;
     let mut number =
         |name: &str| fields.remove(name).map(|text| text.parse().map_err(|_| no_such_rate(&desk))).transpose();
     let (position, up, removal) = (number("position")?, number("up")?, number("remove")?);

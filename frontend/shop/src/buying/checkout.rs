@@ -202,6 +202,10 @@ impl Checkout {
             // An anonymous purchase, as from `/buy`, goes ahead even if the settings have not been loaded. Its tax is
             // then worked out when it is paid.
             let settings = self.settings.current();
+            // Unlike an outage, this lasts until staff act.
+            if settings.are_unreadable() {
+                return Err(self.unknown_price(purchase.order));
+            }
             let taxes = Some(settings.pricing.taxes(None, settings.today(), &self.currency));
             let taxes = taxes.filter(|taxes| !taxes.rates.is_empty()).map(Box::new);
             let receipt = self.execute_within_limits(Purchase { taxes, ..purchase }, from, None, seen).await?;

@@ -67,6 +67,9 @@ texts! {
         no_mail_server:
             en "Enter a server such as mail.example, and a port such as 587.",
             de "Geben Sie einen Server wie mail.example ein und einen Port wie 587.";
+        unreadable(reason):
+            en "The shop can’t sell until you correct a saved setting. {reason}",
+            de "Der Shop kann erst wieder verkaufen, wenn Sie eine gespeicherte Einstellung korrigieren. {reason}";
         no_sender:
             en "To send emails, you need a valid sender address.",
             de "Für den E-Mail-Versand brauchen Sie eine gültige Absenderadresse.";
