@@ -164,7 +164,7 @@ mod tests {
         );
     }
 
-    /// Version 0.6.0 has stored such addresses.
+    /// Version 0.6.0 accepted such addresses.
     #[test]
     fn an_address_that_gets_no_mail_can_be_read_but_not_saved() {
         use Setting::{Email, Smtp, Suppliers, Url};

@@ -89,6 +89,7 @@ impl Reader<'_> {
         }
         let needs = [
             (Setting::Smtp, text(Setting::Smtp).parse::<mail::Server>().is_ok(), texts.setup().no_mail_server()),
+            // The exact check is in `mistakes`, so that a stored address can always be read.
             (Setting::Email, text(Setting::Email).contains('@'), texts.setup().no_sender()),
             (
                 Setting::Url,

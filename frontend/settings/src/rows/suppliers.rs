@@ -33,7 +33,7 @@ pub(super) fn to_lines(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellEr
     parse(rows, texts, errors).iter().map(line).collect()
 }
 
-/// Reading leaves this check out, because the mail library may become stricter after an address was stored.
+/// Whether an address must not be saved. [`read`] accepts it, because the mail library may have been less strict when it was stored.
 pub(crate) fn is_wrong_email(email: &str) -> bool {
     !email.is_empty() && (!mail::is_address(email) || email.contains(';'))
 }

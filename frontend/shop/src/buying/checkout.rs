@@ -202,7 +202,7 @@ impl Checkout {
             // An anonymous purchase, as from `/buy`, goes ahead even if the settings have not been loaded. Its tax is
             // then worked out when it is paid.
             let settings = self.settings.current();
-            // Unlike an outage, this lasts until staff act.
+            // But unreadable settings stay so until staff correct them, and every sale would lack its tax until then.
             if settings.are_unreadable() {
                 return Err(self.unknown_price(purchase.order));
             }
