@@ -60,8 +60,8 @@ pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Syn
 /// All endpoints of an order replica.
 pub(crate) fn endpoints() -> Vec<Endpoint> {
     let orders = vec![
-        classic("/orders").read(orders::list),
-        classic("/orders/{id}").read(orders::show),
+        classic("/orders").read(orders::list).own_machine(),
+        classic("/orders/{id}").read(orders::show).own_machine(),
         classic("/buy/{item_id}").get(buy::buy).operator().post(buy::buy).operator().example(r#"{"quantity":1}"#),
         internal(paths::BUY).body_up_to(BATCH_BYTES).post(purchases::buy).example(PURCHASES),
         internal(paths::BUY_PATIENTLY).post(purchases::buy_patiently).example(PURCHASE),

@@ -10,11 +10,13 @@ use actix_web::web::{self, PayloadConfig, ServiceConfig};
 use actix_web::{FromRequest, Handler, Resource, Responder, Route};
 use serde::{Deserialize, Serialize};
 
-/// The callers that an operation allows. Its handler checks them by the arguments `Insider` and `Operator`.
+/// The callers that an operation allows. Its handler checks them by the arguments `Insider`, `Operator` and `OwnMachine`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Access {
     Open,
+    /// Callers on the server's machine, and those with the cluster's token.
+    OwnMachine,
     /// Callers with the cluster's token.
     Operator,
     /// Replicas of the cluster: callers with its token and its id.
@@ -164,6 +166,13 @@ impl Endpoint {
     #[must_use]
     pub fn operator(mut self) -> Self {
         self.last().access = Access::Operator;
+        self
+    }
+
+    /// Restricts the last operation to callers on the server's machine, and those with the cluster's token.
+    #[must_use]
+    pub fn own_machine(mut self) -> Self {
+        self.last().access = Access::OwnMachine;
         self
     }
 

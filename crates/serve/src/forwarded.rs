@@ -30,8 +30,7 @@ pub fn visitor_ip(request: &HttpRequest) -> Option<IpAddr> {
 pub(crate) fn source(request: &HttpRequest) -> Option<Source> {
     let peer = request.peer_addr()?.ip();
     if !is_from_proxy(request) {
-        let names_other_visitor = PROXY_HEADERS.iter().any(|name| request.headers().contains_key(*name));
-        return Some(Source { ip: peer, is_peer: true, names_other_visitor });
+        return Some(Source { ip: peer, is_peer: true, names_other_visitor: has_proxy_header(request) });
     }
     let mut named = None;
     let mut senders = values_from_last(request, X_FORWARDED_FOR).map_while(|value| parse_ip(value?)).fuse();
@@ -42,6 +41,10 @@ pub(crate) fn source(request: &HttpRequest) -> Option<Source> {
         }
     }
     Some(Source { ip: named.unwrap_or(peer), is_peer: named.is_none(), names_other_visitor: senders.next().is_some() })
+}
+
+pub(crate) fn has_proxy_header(request: &HttpRequest) -> bool {
+    PROXY_HEADERS.iter().any(|name| request.headers().contains_key(*name))
 }
 
 /// Returns what limits count as one visitor: an IPv4 address, or the /64 network that one household has in IPv6.

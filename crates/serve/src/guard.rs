@@ -5,15 +5,18 @@
 //! about the cluster, not the token. Errors have the style of the route (see [`ErrorStyle`]). The secrets come from
 //! `web::Data<Secrets>`, which [`crate::Server`] registers.
 
+use crate::connection_slots::Connection;
 use crate::reply::ErrorStyle;
-use crate::request_id;
 use crate::server::Link;
+use crate::{forwarded, request_id};
 use actix_web::dev::Payload;
 use actix_web::http::header::{AUTHORIZATION, HeaderMap};
 use actix_web::{FromRequest, HttpRequest, web};
 use cluster::{ClusterId, Secrets, Token};
 use domain::{Problem, ProblemKind};
 use std::future::{Ready, ready};
+use std::net::Ipv4Addr;
+use std::rc::Rc;
 use subtle::ConstantTimeEq;
 
 /// The header with the cluster's id, in each call between tiers.
@@ -41,6 +44,28 @@ impl Insider {
 /// Proof that the caller sent the cluster's token. An operator with curl needs nothing else.
 #[derive(Clone, Copy, Debug)]
 pub struct Operator(());
+
+/// Proof that the caller is on the server's machine, or sent the cluster's token.
+#[derive(Clone, Copy, Debug)]
+pub struct OwnMachine(());
+
+impl FromRequest for OwnMachine {
+    type Error = actix_web::Error;
+    type Future = Ready<Result<Self, Self::Error>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let verdict = if is_from_own_machine(request) { Ok(()) } else { authenticate(request, Audience::Operator) };
+        ready(verdict.map(|()| Self(())))
+    }
+}
+
+/// Whether a program on this machine sent the request for itself, and not as a proxy.
+fn is_from_own_machine(request: &HttpRequest) -> bool {
+    let is_local = request.conn_data::<Rc<Connection>>().is_some_and(|connection| connection.is_local());
+    // A connection to any loopback address comes from this one.
+    let is_loopback = request.peer_addr().is_some_and(|peer| peer.ip() == Ipv4Addr::LOCALHOST);
+    (is_local || is_loopback) && !forwarded::has_proxy_header(request)
+}
 
 impl FromRequest for Insider {
     type Error = actix_web::Error;

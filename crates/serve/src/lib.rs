@@ -56,7 +56,7 @@ pub use certificate::{Certificate, CertificateError};
 pub use cluster::ShopUrl;
 pub use connection_slots::is_crowded;
 pub use fleet::{Fleet, Seen, State};
-pub use guard::{Insider, Operator};
+pub use guard::{Insider, Operator, OwnMachine};
 pub use handler::get_or_head;
 pub use health::Readiness;
 pub use keyed_lock::KeyedLock;

@@ -9,7 +9,7 @@ use domain::{OperatorName, OrderId, OrderNumber, Problem, ProblemKind};
 use order_rules::StoredOrder;
 use replica::ReadError;
 use serve::params::Params;
-use serve::{ClassicRefusal, Insider, Operator, Page, Refusal, input};
+use serve::{ClassicRefusal, Insider, Operator, OwnMachine, Page, Refusal, input};
 use std::time::{Duration, UNIX_EPOCH};
 use wire::order::StepRequest;
 
@@ -22,6 +22,7 @@ const END: &str = r#"],"message":{},"status":"Success","validation_code":200}"#;
 
 /// `GET /orders?limit=&after=`: all orders by number, streamed; `after` is the number after which a page begins.
 pub(super) async fn list(
+    _: OwnMachine,
     operator: Option<Operator>,
     app: Data<AppState>,
     request: HttpRequest,
@@ -59,7 +60,7 @@ async fn page(app: &AppState, Next { after, left }: Next, shows_ids: bool) -> Re
 
 /// The lines of one order as rows of the list.
 ///
-/// The list is public, and the id of an order with a customer gives access to the customer's address. Only operators get the
+/// The list needs no token on this machine, and the id of an order with a customer gives access to the customer's address. Only operators get the
 /// full id.
 fn rows(app: &AppState, stored: &StoredOrder, shows_ids: bool) -> String {
     let uuid =
@@ -81,6 +82,7 @@ fn rows(app: &AppState, stored: &StoredOrder, shows_ids: bool) -> String {
 
 /// `GET /orders/{number or uuid}`.
 pub(super) async fn show(
+    _: OwnMachine,
     operator: Option<Operator>,
     app: Data<AppState>,
     name: Path<String>,

@@ -91,6 +91,10 @@ impl Shop {
         }
     }
 
+    fn machine_of(&self, replica: &str) -> u8 {
+        self.replicas.iter().find(|(name, _)| *name == replica).expect("a replica").1
+    }
+
     fn url(&self, replica: &str) -> String {
         let index = self.replicas.iter().position(|(name, _)| *name == replica).expect("a replica");
         format!("http://{}:{}", self.machines.address(self.replicas[index].1), 8010 + index)
@@ -113,7 +117,7 @@ impl Shop {
 
     /// Waits until an order replica has this many orders.
     fn has_orders(&self, replica: &str, count: usize) {
-        self.machines.run(CUSTOMERS, async || {
+        self.machines.run(self.machine_of(replica), async || {
             wait_until(CATCH_UP_TIMEOUT, &format!("{replica} has all orders"), async || {
                 let client = web_client::plain().timeout(Duration::from_secs(2)).build().expect("a client");
                 let answer = client.get(format!("{}/orders", self.url(replica))).send().await;
@@ -214,6 +218,9 @@ fn a_code_admits_one_machine_and_no_stranger_with_namespaces() {
     let refused = shop.get("catalogA", "/internal/stranded", Some(token.trim()));
     assert!(refused.status == 403 && refused.text.contains("not-encrypted"), "{refused}");
     shop.has_orders("orderA", 2);
+    for path in ["/orders", "/orders/1"] {
+        shop.get("orderA", path, None).fails(403, "only on one of its machines");
+    }
 }
 
 #[test]

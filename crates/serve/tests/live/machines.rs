@@ -3,7 +3,7 @@
 use crate::stage::{Running, caller, member, secrets, start, start_with};
 use actix_web::web;
 use cluster::{CertificateFiles, Secrets};
-use serve::{Caller, Certificate, Insider, Operator};
+use serve::{Caller, Certificate, Insider, Operator, OwnMachine};
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,6 +18,10 @@ async fn operators_only(_: Operator) -> &'static str {
     "for operators"
 }
 
+async fn own_machine_only(_: OwnMachine) -> &'static str {
+    "for this machine"
+}
+
 async fn public() -> &'static str {
     "for everybody"
 }
@@ -29,6 +33,7 @@ fn secrets_of_several_machines() -> Secrets {
 fn shop(secrets: &Secrets) -> Running {
     start(member("catalogA", 0), secrets, |config| {
         config.route("/replicas", web::get().to(replicas_only));
+        config.route("/own-machine", web::get().to(own_machine_only));
         config.route("/operators", web::get().to(operators_only));
         config.route("/public", web::get().to(public));
     })
@@ -121,6 +126,25 @@ async fn from_another_machine_the_token_opens_nothing_without_encryption() {
         assert!(status == 403 && body.contains("not-encrypted"), "{body}");
     }
     assert_eq!(get_from([127, 0, 0, 2], &shop, "/public", &ours).await, (200, "for everybody".to_owned()));
+    shop.stop().await;
+}
+
+#[tokio::test]
+async fn only_the_own_machine_needs_no_token() {
+    let ours = secrets();
+    let shop = shop(&ours);
+    let request = |source: [u8; 4]| {
+        web_client::plain().local_address(IpAddr::from(source)).build().unwrap().get(shop.url("/own-machine"))
+    };
+    let (own, other) = ([127, 0, 0, 1], [127, 0, 0, 2]);
+    for (request, status) in [
+        (request(own), 200),
+        (request(own).header("X-Forwarded-For", "192.0.2.7"), 401),
+        (request(other), 401),
+        (request(other).bearer_auth(ours.operator.expose()), 200),
+    ] {
+        assert_eq!(request.send().await.unwrap().status(), status);
+    }
     shop.stop().await;
 }
 

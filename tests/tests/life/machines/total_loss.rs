@@ -91,7 +91,7 @@ async fn trade(url: &str, token: String) -> Trade {
 }
 
 /// Checks that the shop at `url` has all of `trade`, sells exactly the remaining units, and gives new numbers.
-async fn assert_restored(url: &str, order_replica: &str, trade: &Trade, numbers: &mut Numbers) {
+async fn assert_restored(url: &str, trade: &Trade, numbers: &mut Numbers) {
     let customer = Customer::from_address(url.to_owned());
     for order in &trade.bought {
         let found = until_status(200, async || customer.get(&format!("/api/v1/orders/{}", order.uuid)).await).await;
@@ -128,7 +128,10 @@ async fn assert_restored(url: &str, order_replica: &str, trade: &Trade, numbers:
         }
         assert!(customer.buys(item, 1).await.is_err(), "book {item} is sold out");
     }
-    // Sales during the backup may have no order yet; the shop rolls them forward.
+}
+
+/// Sales during the backup may have no order yet; the shop rolls them forward.
+async fn wait_for_all_orders(order_replica: &str) {
     wait_until(TASK_TIMEOUT, "every unit is in exactly one order", async || {
         let listed = Customer::from_address(order_replica.to_owned()).get("/orders").await.json();
         let rows = listed["order"].as_array().expect("a list");
@@ -237,7 +240,9 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
             status == Some(0) && output.contains("All 9 replicas are ready") && !output.contains("ALARM"),
             "{output}"
         );
-        shop.machines.run(CUSTOMERS, async || assert_restored(&url, &order_replica, &trade, &mut numbers).await);
+        shop.machines.run(CUSTOMERS, async || assert_restored(&url, &trade, &mut numbers).await);
+        let order_machine = if machine == 1 { shop.machine_of("orderB") } else { machine };
+        shop.machines.run(order_machine, async || wait_for_all_orders(&order_replica).await);
     }
 }
 

@@ -261,7 +261,7 @@ fn customers_buy_at_one_address_while_any_machine_is_lost_with_namespaces_with_c
 
     let port = 8010 + REPLICAS.iter().position(|(name, _)| *name == "orderA").expect("a replica");
     let orders = format!("http://{}:{port}/orders", machines.address(1));
-    machines.run(CUSTOMER, async || {
+    machines.run(1, async || {
         wait_until(TIMEOUT, "each confirmed purchase is one order", async || {
             let count = Answer::to(client().get(&orders)).await.text.matches("\"uuid\"").count();
             if count == shop.purchase_count() { Ok(()) } else { Err(format!("{count} of {}", shop.purchase_count())) }
