@@ -15,7 +15,6 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
-use tokio::net::lookup_host;
 use url::{Host, Url};
 
 const MAX_REDIRECTS: usize = 3;
@@ -121,9 +120,9 @@ async fn public_address(url: &Url) -> Result<IpAddr, String> {
         Some(Host::Ipv4(address)) => vec![address.into()],
         Some(Host::Ipv6(address)) => vec![address.into()],
         Some(Host::Domain(name)) => {
-            let found = tokio::time::timeout(LOOKUP_TIMEOUT, lookup_host((name, port))).await;
+            let found = tokio::time::timeout(LOOKUP_TIMEOUT, resolver::resolve(name, port)).await;
             let found = found.map_err(|_| format!("the DNS lookup for {name} timed out"))?;
-            found.map_err(|error| format!("{name}: {error}"))?.map(|address| address.ip()).collect()
+            found.map_err(|error| format!("{name}: {error}"))?.iter().map(SocketAddr::ip).collect()
         }
         None => Vec::new(),
     };

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr, ToSocketAddrs as _, UdpSocket};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::str::FromStr;
 use std::sync::{Arc, PoisonError, RwLock};
 
@@ -11,7 +11,7 @@ const MAX_NAME_LENGTH: usize = 253;
 const MAX_LABEL_LENGTH: usize = 63;
 
 /// The result of the latest lookup of each name. A command asks many times where a replica runs, and needs the same answer each
-/// time. Connections don't use it: each looks its name up itself.
+/// time. Connections ask the crate [`resolver`] instead.
 static LOOKUPS: RwLock<BTreeMap<Arc<str>, Lookup>> = RwLock::new(BTreeMap::new());
 
 /// A name keeps its addresses through so many failed lookups in a row. The name server may only have missed a question.
@@ -59,8 +59,7 @@ impl Host {
             Self::Ip(ip) => return vec![*ip],
             Self::Name(name) => name,
         };
-        let found = (&**name, 0).to_socket_addrs().into_iter().flatten();
-        let mut addresses: Vec<IpAddr> = found.map(|address| address.ip()).collect();
+        let mut addresses = resolver::look_up(name);
         addresses.sort_by_key(IpAddr::is_ipv6);
         let mut lookups = LOOKUPS.write().unwrap_or_else(PoisonError::into_inner);
         let last = lookups.entry(Arc::clone(name)).or_default();

@@ -8,7 +8,8 @@ use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
 use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use std::error::Error as _;
-use std::net::IpAddr;
+use std::io;
+use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -39,7 +40,13 @@ impl Sender<'_> {
     pub async fn connect(&self) -> Result<Connection, SendError> {
         let from = parse_address(self.address).ok_or_else(|| sender_error("not an address"))?;
         let hello = ClientId::Domain(from.domain().to_owned());
-        let mut smtp = run(Stage::Greeting, COMMAND_TIMEOUT, Box::pin(greet(&self.server, &hello))).await?;
+        let no_address = |error: io::Error| ServerError {
+            stage: Stage::Greeting,
+            cause: Cause::Connection,
+            detail: error.to_string(),
+        };
+        let addresses = resolver::resolve(&self.server.host, self.server.port).await.map_err(no_address)?;
+        let mut smtp = run(Stage::Greeting, COMMAND_TIMEOUT, Box::pin(greet(&self.server, &addresses, &hello))).await?;
         if !self.user.is_empty() {
             let credentials = Credentials::new(self.user.into(), self.password.into());
             run(Stage::Login, COMMAND_TIMEOUT, smtp.auth(DEFAULT_MECHANISMS, &credentials)).await?;
@@ -97,14 +104,17 @@ impl Connection {
     }
 }
 
-async fn greet(Server { host, port }: &Server, hello: &ClientId) -> Result<AsyncSmtpConnection, Error> {
+async fn greet(
+    Server { host, port }: &Server,
+    addresses: &[SocketAddr],
+    hello: &ClientId,
+) -> Result<AsyncSmtpConnection, Error> {
     let tls = || TlsParameters::new(host.clone());
     let has_implicit_tls = *port == IMPLICIT_TLS_PORT;
     let is_local = host == "localhost" || host.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback());
     let implicit_tls = has_implicit_tls.then(tls).transpose()?;
-    let address = (host.as_str(), *port);
     let mut smtp =
-        AsyncSmtpConnection::connect_tokio1(address, Some(CONNECT_TIMEOUT), hello, implicit_tls, None).await?;
+        AsyncSmtpConnection::connect_tokio1(addresses, Some(CONNECT_TIMEOUT), hello, implicit_tls, None).await?;
     if !has_implicit_tls && !is_local {
         smtp.starttls(tls()?, hello).await?;
     }

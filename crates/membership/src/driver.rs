@@ -10,7 +10,7 @@ use crate::session::{Reading, Session, StepError};
 use crate::settings::Settings;
 use crate::supervisor::{Event, Role, SessionStep, Supervisor};
 use crate::view::View;
-use cluster::Ensemble;
+use cluster::{Ensemble, ZooKeeperAddress};
 use futures::FutureExt as _;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
@@ -19,8 +19,7 @@ use tokio::sync::{oneshot, watch};
 
 pub(crate) struct Driver {
     settings: Settings,
-    /// The servers in the format of the client library.
-    servers: String,
+    servers: Vec<ZooKeeperAddress>,
     directory: String,
     supervisor: Supervisor,
     session: Option<Session>,
@@ -34,14 +33,12 @@ pub(crate) struct Driver {
 
 impl Driver {
     pub(crate) fn new(settings: Settings, ensemble: &Ensemble, views: Arc<watch::Sender<View>>) -> Self {
-        let servers: Vec<String> = ensemble.servers.iter().map(ToString::to_string).collect();
         let role = if settings.own.is_some() { Role::Member } else { Role::Observer };
         let supervisor = Supervisor::new(role, settings.pace);
         let directory = node::directory(&ensemble.root, settings.cluster, settings.accepted.tier);
-        let servers = servers.join(",");
         Self {
             settings,
-            servers,
+            servers: ensemble.servers.clone(),
             directory,
             supervisor,
             session: None,

@@ -9,8 +9,8 @@ use crate::node::{Address, MAX_DATA, NodeName};
 use crate::pace::Timing;
 use crate::supervisor::Event;
 use crate::view::ListedMember;
-use cluster::Member;
-use futures::future::{pending, try_join_all};
+use cluster::{Member, ZooKeeperAddress};
+use futures::future::{join_all, pending, try_join_all};
 use std::pin::Pin;
 use std::time::Duration;
 use zookeeper_client::{Acls, Client, CreateMode, Error, SessionState, StateWatcher, WatchedEvent};
@@ -50,13 +50,26 @@ pub(crate) struct Session {
     change: Option<Pin<Box<dyn Future<Output = WatchedEvent> + Send + Sync>>>,
 }
 
+/// Returns the addresses of `servers` in the format of the library. A name without one stays, so that the library reports it.
+async fn resolve(servers: &[ZooKeeperAddress]) -> String {
+    let addresses = async |server: &ZooKeeperAddress| match resolver::resolve(server.host(), server.port()).await {
+        Ok(addresses) => addresses.iter().map(ToString::to_string).collect(),
+        Err(_) => vec![server.to_string()],
+    };
+    join_all(servers.iter().map(addresses)).await.concat().join(",")
+}
+
 impl Session {
-    /// Opens a session with one of `servers`, a list of `host:port` separated by commas. Tries each once.
-    pub(crate) async fn open(servers: &str, directory: String, pace: &Timing) -> Result<Self, StepError> {
+    /// Opens a session with one of `servers`. Tries each once.
+    pub(crate) async fn open(
+        servers: &[ZooKeeperAddress],
+        directory: String,
+        pace: &Timing,
+    ) -> Result<Self, StepError> {
         let connector = Client::connector().with_session_timeout(pace.session).with_fail_eagerly();
         // By default, the library waits for a server that does not respond for two fifths of the session timeout.
         let connector = connector.with_connection_timeout(pace.answer);
-        let client = connector.connect(servers).await.map_err(|error| StepError {
+        let client = connector.connect(&resolve(servers).await).await.map_err(|error| StepError {
             // There is no session yet that could be lost or expired.
             event: Event::Failed,
             reason: error.to_string(),

@@ -4,6 +4,7 @@
 //! authorities nor a cryptography provider. Most clients of a shop talk to its own replicas only.
 
 use reqwest::ClientBuilder;
+use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 use rustls::crypto::CryptoProvider;
 use rustls::{ClientConfig, RootCertStore};
 use std::sync::Arc;
@@ -39,5 +40,18 @@ pub fn with_system_roots() -> Result<ClientBuilder, &'static str> {
 /// A client with this TLS configuration.
 #[expect(clippy::disallowed_methods, reason = "every other client is built from this one")]
 pub fn with_tls(tls: ClientConfig) -> ClientBuilder {
-    reqwest::Client::builder().no_proxy().tls_backend_preconfigured(tls)
+    reqwest::Client::builder().no_proxy().dns_resolver(Resolver).tls_backend_preconfigured(tls)
+}
+
+/// Looks names up with the crate [`resolver`].
+struct Resolver;
+
+impl Resolve for Resolver {
+    fn resolve(&self, name: Name) -> Resolving {
+        Box::pin(async move {
+            // Port 0 stands for the URL's port.
+            let addresses: Addrs = Box::new(resolver::resolve(name.as_str(), 0).await?.into_iter());
+            Ok(addresses)
+        })
+    }
 }

@@ -99,6 +99,16 @@ impl Machines {
         }
     }
 
+    /// Makes programs on a machine ask a name server at its own loopback address before they read [its names](Self::set_names).
+    ///
+    /// # Panics
+    /// If the files can't be written.
+    pub fn ask_own_name_server(&self, number: u8) {
+        let directory = self.settings(number);
+        fs::write(directory.join("resolv.conf"), "nameserver 127.0.0.1\n").expect("written");
+        fs::write(directory.join("nsswitch.conf"), "passwd: files\ngroup: files\nhosts: dns files\n").expect("written");
+    }
+
     /// The directory whose files `ip netns exec` puts over those in `/etc`.
     fn settings(&self, number: u8) -> PathBuf {
         Path::new("/etc/netns").join(self.machine(number))

@@ -6,7 +6,7 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::{ServerConfig, ServerConnection, StreamOwned};
 use std::fs;
 use std::io::{self, BufRead as _, BufReader, Write as _};
-use std::net::{Ipv4Addr, TcpListener};
+use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 use std::process::Stdio;
 use std::sync::Arc;
 use std::thread;
@@ -84,6 +84,22 @@ fn a_shop_keeps_its_data_when_its_addresses_become_names_with_namespaces_with_ss
     assert_has(&shop.succeeds(1, &["up"]), &["All 6 replicas are ready"]);
     shop.sells("frontendB");
     shop.has_orders("orderB", 2);
+}
+
+#[test]
+fn a_silent_name_server_delays_no_new_connection_with_namespaces() {
+    let shop = Shop::new(four_machines(), &TWO, TempDir::with_prefix("bookend-names-").expect("a folder"));
+    shop.use_names();
+    shop.machines.set_names(&[("one", shop.machines.address(1)), ("two", shop.machines.address(2))]);
+    shop.machines.ask_own_name_server(1);
+    shop.succeeds(1, &["--here", "up", "--stock", &shop.write_stock([(1, 100)])]);
+    shop.copy_secrets();
+
+    // So far its port was closed, which the system notices at once.
+    let _silent = shop.machines.run(1, async || UdpSocket::bind("127.0.0.1:53").expect("a free port"));
+    shop.succeeds(2, &["--here", "up"]);
+    shop.wait_until_connected();
+    shop.sells("frontend");
 }
 
 /// Answers every request with a picture, over TLS.
