@@ -1,7 +1,7 @@
 //! The command that the [script for the next boot](crate::autostart) runs.
 
 use crate::autostart::script_path;
-use crate::database::wait_for_postgres;
+use crate::database::{reject_unsafe_postgres, wait_for_postgres};
 use crate::local_start::{Start, start_here};
 use crate::opener::Opener;
 use crate::out::say;
@@ -54,6 +54,7 @@ async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> 
         return Ok(());
     }
     update::before_start(shop, UpdateArgs::default(), Opener::Run).await?;
+    reject_unsafe_postgres(roster.store()).await?;
     shop.check_data(&roster).await?;
     shop.reject_lost_database(&roster).await?;
     shop.reject_second_shop(&roster).await?;

@@ -1,7 +1,7 @@
-//! Waits for a PostgreSQL that starts later than the shop.
+//! Waits for a PostgreSQL that starts later than the shop, and refuses one that is set up unsafely.
 
 use crate::out::say;
-use cluster::{Member, Roster, Tier};
+use cluster::{Member, Roster, StoreAddress, Tier};
 use replica::{OpenError, Shared};
 use serve::command_line::Fatal;
 use std::time::{Duration, Instant};
@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 const POLL: Duration = Duration::from_millis(500);
 
 /// Waits until the shop's PostgreSQL accepts writes, if one of the replicas `here` needs it. Without a `timeout`, it waits as long
-/// as it takes.
+/// as it takes. An unsafe server is left to [`reject_unsafe_postgres`], because the version before an update may still use it.
 ///
 /// # Errors
 /// After the timeout, or at once if waiting can't help, as with a wrong password.
@@ -25,7 +25,7 @@ pub(crate) async fn wait_for_postgres(
     let mut reported = String::new();
     loop {
         let reason = match Shared::probe(address).await {
-            Ok(()) => return Ok(()),
+            Ok(()) | Err(OpenError::Shared(sql::Error::Unsafe(_))) => return Ok(()),
             Err(OpenError::Shared(error)) if !error.is_permanent() => error.to_string(),
             Err(OpenError::Shared(error)) => {
                 return Err(Fatal::Failed(format!("{error}. Check the store setting in env.cfg")));
@@ -42,5 +42,14 @@ pub(crate) async fn wait_for_postgres(
             reported = reason;
         }
         tokio::time::sleep(POLL).await;
+    }
+}
+
+/// Refuses a PostgreSQL whose certificate can't be trusted, or whose failover could lose orders. Other faults are no error here.
+pub(crate) async fn reject_unsafe_postgres(store: Option<&StoreAddress>) -> Result<(), Fatal> {
+    let Some(address) = store else { return Ok(()) };
+    match Shared::probe(address).await {
+        Err(OpenError::Shared(sql::Error::Unsafe(reason))) => Err(Fatal::Failed(reason)),
+        Ok(()) | Err(_) => Ok(()),
     }
 }

@@ -4,6 +4,7 @@
 //! when the previous one is ready again. New replicas start after the catalog, order and cart replicas have restarted, so that
 //! these know a new catalog before it holds any units. Frontends are restarted last.
 
+use crate::database::reject_unsafe_postgres;
 use crate::local_start::{Before, Start, Supervision, start_here};
 use crate::out::{say, say_of};
 use crate::readiness::READY_WITHIN;
@@ -40,6 +41,7 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
     let roster = shop.roster()?;
     shop.reject_strangers(&roster, named)?;
     shop.reject_lost_data()?;
+    reject_unsafe_postgres(roster.store()).await?;
     shop.reject_second_shop(&roster).await?;
     shop.create_directories()?;
     let all = shop.other_machines(&roster);

@@ -11,7 +11,7 @@
 //! 3. `until_open` in `machines.rs` waits until all replicas are ready.
 //! 4. `autostart.rs` has systemd or cron start the replicas again at each boot, until `bookend down` is run.
 
-use crate::database::wait_for_postgres;
+use crate::database::{reject_unsafe_postgres, wait_for_postgres};
 use crate::local_start::{Start, prepare_here, start_here};
 use crate::machines::{reached, warn_of_needed_machines};
 use crate::opener::Opener;
@@ -140,6 +140,7 @@ async fn check(shop: &mut Shop, how: &Start, opener: Opener) -> Result<(Roster, 
     shop.create_directories()?;
     let here = shop.members_here(&roster)?;
     wait_for_postgres(&roster, &here, opener.start_timeout()).await?;
+    reject_unsafe_postgres(roster.store()).await?;
 
     let may_need_opening_stock = shop.may_need_opening_stock(&roster, &here).await?;
     shop.check_data(&roster).await?;

@@ -1,6 +1,7 @@
 //! `bookend store`: moves the data of a closed shop from files to PostgreSQL, or back.
 
 use crate::data_checks::{blocking, kinds};
+use crate::database::reject_unsafe_postgres;
 use crate::out::say;
 use crate::shop::{Shop, failed};
 use cluster::{NotAStore, StoreAddress, Tier};
@@ -48,6 +49,7 @@ pub(crate) async fn copy(shop: &Shop, from: Option<Location>, to: Location) -> R
     if from == to {
         return Err(Fatal::Usage("the data is already there: choose another location with --from or --to".into()));
     }
+    reject_unsafe_postgres(to.as_ref()).await?;
     let arguments = ShopArgs { env: shop.env_cfg.clone(), data: shop.paths.root().to_owned() };
     replica::restrict_files(&shop.paths);
     let (kinds, has_carts) = (kinds(&roster), roster.in_tier(Tier::Cart).next().is_some());

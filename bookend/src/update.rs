@@ -7,7 +7,7 @@ mod success;
 pub(crate) use decision::UpdateArgs;
 pub(crate) use success::{after_start, follow_up};
 
-use crate::database::wait_for_postgres;
+use crate::database::{reject_unsafe_postgres, wait_for_postgres};
 use crate::opener::Opener;
 use crate::other_version::{pass_on, reason_to_stay};
 use crate::out::{say, warn};
@@ -25,6 +25,12 @@ pub(crate) async fn before_start(shop: &mut Shop, arguments: UpdateArgs, opener:
     let programs = Programs::new(shop);
     let expected = next_action(data_owner(shop, &programs), arguments);
     prepare(shop, &programs, expected, opener).await?;
+    // This version would close the shop, and then refuse to open it.
+    if matches!(expected, UpdateAction::TakeOver | UpdateAction::Update { .. })
+        && let Err(refusal) = reject_unsafe_postgres(shop.roster()?.store()).await
+    {
+        return reopen_earlier_version(shop, &programs, opener, &refusal, "");
+    }
     // Locking creates a folder, and a new shop's directory may be a mount point that has lost its disk.
     let lock = programs.current().map(|_| programs.lock()).transpose()?;
     // Another command may have acted meanwhile.
@@ -40,7 +46,8 @@ pub(crate) async fn before_start(shop: &mut Shop, arguments: UpdateArgs, opener:
         UpdateAction::Update { makes_backup } => {
             let result = update(shop, &programs, makes_backup).await;
             drop(lock);
-            result.or_else(|error| reopen_earlier_version(shop, &programs, opener, &error))
+            let alternative = ". To update with no way to roll back, use --no-backup";
+            result.or_else(|error| reopen_earlier_version(shop, &programs, opener, &error, alternative))
         }
     }
 }
@@ -112,10 +119,16 @@ async fn update(shop: &mut Shop, programs: &Programs, makes_backup: bool) -> Res
 }
 
 /// Keeps the shop open after a failed update.
-fn reopen_earlier_version(shop: &Shop, programs: &Programs, opener: Opener, cause: &Fatal) -> Result<(), Fatal> {
+fn reopen_earlier_version(
+    shop: &Shop,
+    programs: &Programs,
+    opener: Opener,
+    cause: &Fatal,
+    alternative: &str,
+) -> Result<(), Fatal> {
     let error = failed(format!(
         "THE SHOP WAS NOT UPDATED: {cause}.\n\
-         Fix that and run `bookend up` again. To update with no way to roll back, use --no-backup"
+         Fix that and run `bookend up` again{alternative}"
     ));
     match opener {
         Opener::Up => {
@@ -169,6 +182,7 @@ fn succeed(command: &mut Command) -> Result<(), Fatal> {
 async fn stop_unknown_version(shop: &mut Shop, programs: &Programs) -> Result<(), Fatal> {
     let pids = shop.run_dir.replicas().into_iter().filter_map(|name| shop.run_dir.replica(&name));
     if pids.map(|pid| PathBuf::from(format!("/proc/{pid}/exe"))).any(|file| file.exists() && !programs.is_own(&file)) {
+        reject_unsafe_postgres(shop.roster()?.store()).await?;
         say(format_args!(
             "Updating the shop to version {VERSION}. The running version did not save a copy of itself, so you \
              can't roll back."

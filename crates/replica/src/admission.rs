@@ -169,6 +169,7 @@ impl Kind {
         let place = self.place(config);
         let own = fingerprint(&config.secrets.names);
         let data = place.open()?;
+        data.with(sql::reject_asynchronous_standby)?;
         let standing = data.with(|data| Standing::read(self, data, Some(&config.secrets.names)))?;
         if let Some(objection) = standing.objection(Some(&own)) {
             return Err(objection.at(&place));

@@ -18,6 +18,9 @@ pub enum Error {
     /// The server refuses this client, or does not fit. Waiting does not help.
     #[error("{0}")]
     Unusable(String),
+    /// The server could be used, but only at a risk that the operator has not accepted. The text says what to set.
+    #[error("{0}")]
+    Unsafe(String),
     /// A column has a value that this program can't have written.
     #[error("column {column}: {error}")]
     Damaged { column: String, error: Box<dyn StdError + Send + Sync> },
@@ -61,6 +64,6 @@ impl Error {
     pub fn is_permanent(&self) -> bool {
         // The classes of refused logins and of unknown databases.
         let is_refusal = |code: String| code.starts_with("28") || code.starts_with("3D");
-        matches!(self, Self::Unusable(_)) || self.code().is_some_and(is_refusal)
+        matches!(self, Self::Unusable(_) | Self::Unsafe(_)) || self.code().is_some_and(is_refusal)
     }
 }

@@ -61,14 +61,7 @@ impl Postgres {
     pub fn connect(servers: &Servers) -> Result<Self> {
         let runtime = Builder::new_current_thread().enable_all().build();
         let runtime = runtime.map_err(|error| Error::NoServer(format!("this process can't connect: {error}")))?;
-        let primary = match runtime.block_on(servers.connect()) {
-            Ok(primary) => primary,
-            Err(error) => {
-                // Dropping it would wait for a lookup of the host that has timed out.
-                runtime.shutdown_background();
-                return Err(error);
-            }
-        };
+        let primary = runtime.block_on(servers.connect())?;
         Ok(Self {
             session: Session::new(runtime, primary.connection),
             warnings: LazyCell::new(Warnings::new),

@@ -1,16 +1,23 @@
 //! The servers of a PostgreSQL cluster, of which one accepts writes.
 
 use crate::tls::{TlsSettings, Transport};
-use crate::{Error, Result, parameters, tunnel};
-use sqlx::postgres::{PgConnectOptions, PgConnection, PgSslMode};
+use crate::{Error, Result, Row, parameters, standbys, tunnel};
+use sqlx::postgres::{PgConnectOptions, PgConnection, PgRow, PgSslMode};
 use sqlx::{ConnectOptions as _, Connection as _, Row as _};
 use std::fmt;
+use std::net::{IpAddr, SocketAddr};
 use std::str::FromStr;
 use std::sync::Arc;
 use std::time::Duration;
 
 /// Maximum time to connect to one server.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
+/// Maximum time for the first lookup of a host. It allows for two silent name servers.
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(12);
+/// What to do if a remote server fails the check of its certificate that the address has not asked for.
+const CERTIFICATE_ADVICE: &str = "A remote server needs a trusted certificate. Add the parameter sslrootcert=FILE to the \
+    address, with the certificate of the authority that has signed it. To connect without this check, add sslmode=require \
+    instead, or sslmode=disable if the server has no TLS. Parameters follow the database, as in /shop?sslmode=require";
 /// The settings of each connection. They are statements, because a pooler refuses or drops the parameters of a login.
 const SETTINGS: &str = concat!(
     // A replica that is paused or lost during a batch loses its locks, whether the server waits for a statement or sends a result.
@@ -32,19 +39,19 @@ const MAX_SERVERS: usize = 16;
 
 /// The servers of one cluster.
 #[derive(Clone)]
-pub struct Servers(Arc<Address>);
+pub struct Servers(Arc<[Server]>);
 
-struct Address {
-    servers: Vec<PgConnectOptions>,
+struct Server {
+    options: PgConnectOptions,
     tls: TlsSettings,
-    /// The IP address that replaces the lookup of a host.
-    hostaddr: Option<String>,
+    /// The name or IP address to connect to; `None` for a Unix socket.
+    host: Option<String>,
 }
 
 impl fmt::Debug for Servers {
     /// Without the password.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.0.servers.iter().map(place)).finish()
+        f.debug_list().entries(self.0.iter().map(Server::place)).finish()
     }
 }
 
@@ -85,26 +92,29 @@ impl FromStr for Servers {
             return Err(BadAddress::Many);
         }
         let query = path.split_once('?').map_or("", |(_, query)| query);
-        let mut parameters = parameters::read(query, |name| std::env::var(name).ok())?;
+        let parameters = parameters::read(query, |name| std::env::var(name).ok())?;
         let default_file =
             |name: &str| Some(std::env::home_dir()?.join(".postgresql").join(name)).filter(|path| path.exists());
-        let tls = TlsSettings::new(&parameters, default_file)?;
         let server = |host: &str| {
             let at = if user.is_empty() { "" } else { "@" };
             let options: PgConnectOptions = format!("postgres://{user}{at}{host}/{path}")
                 .parse()
                 .map_err(|error: sqlx::Error| BadAddress::Part(error.to_string()))?;
             let options = options.ssl_mode(PgSslMode::Disable).extra_float_digits(None);
-            Ok(options.application_name("bookend").disable_statement_logging())
+            let options = options.application_name("bookend").disable_statement_logging();
+            let is_unix_socket = options.get_socket().is_some() || options.get_host().starts_with('/');
+            let host = parameters.get("hostaddr").map_or(options.get_host(), String::as_str);
+            let host = (!is_unix_socket).then(|| host.to_owned());
+            let is_remote = host.as_deref().is_some_and(|host| !is_loopback(host));
+            Ok(Server { options, tls: TlsSettings::new(&parameters, is_remote, default_file)?, host })
         };
-        let servers = hosts.split(',').map(server).collect::<Result<_, BadAddress>>()?;
-        Ok(Self(Arc::new(Address { servers, tls, hostaddr: parameters.remove("hostaddr") })))
+        hosts.split(',').map(server).collect::<Result<_, BadAddress>>().map(Self)
     }
 }
 
-/// The host and port of a server.
-fn place(server: &PgConnectOptions) -> String {
-    format!("{}:{}", server.get_host(), server.get_port())
+fn is_loopback(host: &str) -> bool {
+    host.eq_ignore_ascii_case("localhost")
+        || host.trim_matches(['[', ']']).parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
 }
 
 /// A connection to the server that accepts writes.
@@ -120,30 +130,33 @@ impl Servers {
     /// Connects to the server that accepts writes.
     ///
     /// # Errors
-    /// The reason of each server: [`Error::Unusable`] if one of them is permanent, otherwise [`Error::NoServer`].
+    /// The reason of each server: [`Error::Unsafe`] or [`Error::Unusable`] if one of them is, otherwise [`Error::NoServer`].
     pub(crate) async fn connect(&self) -> Result<Primary> {
         let mut errors = Vec::new();
-        for server in &self.0.servers {
-            let no_answer = |_| Err(Error::NoServer(format!("no answer within {} s", CONNECT_TIMEOUT.as_secs())));
-            match tokio::time::timeout(CONNECT_TIMEOUT, self.0.connect(server)).await.unwrap_or_else(no_answer) {
+        for server in &*self.0 {
+            match server.connect().await {
                 Ok(primary) => return Ok(primary),
-                Err(error) => errors.push((place(server), error)),
+                Err(error) => errors.push((server.place(), error)),
             }
         }
         let reasons: Vec<String> = errors.iter().map(|(place, error)| format!("{place}: {error}")).collect();
         let message = format!("no PostgreSQL server accepts writes ({})", reasons.join("; "));
+        if errors.iter().any(|(_, error)| matches!(error, Error::Unsafe(_))) {
+            return Err(Error::Unsafe(format!("{message}. {CERTIFICATE_ADVICE}")));
+        }
         let is_permanent = errors.iter().any(|(_, error)| error.is_permanent());
         Err(if is_permanent { Error::Unusable(message) } else { Error::NoServer(message) })
     }
 
-    /// Checks that a server accepts writes now.
+    /// Checks that a server accepts writes now, and that a failover would lose none.
     ///
     /// # Errors
     /// The reason. [`Error::is_permanent`] tells whether waiting can help.
     pub async fn probe(&self) -> Result<()> {
         let mut connection = self.connect().await?.connection;
-        let row = tokio::time::timeout(CONNECT_TIMEOUT, sqlx::raw_sql(LACKS_STANDBY).fetch_one(&mut connection)).await;
-        let row = row.map_err(|_| Error::NoServer("PostgreSQL stopped answering".into()))??;
+        let replication = within(CONNECT_TIMEOUT, fetch_row(&mut connection, standbys::REPLICATION)).await?;
+        standbys::check(&Row::from(&replication), self.0.len() > 1)?;
+        let row = within(CONNECT_TIMEOUT, fetch_row(&mut connection, LACKS_STANDBY)).await?;
         if row.try_get::<bool, _>("lacks_standby")? {
             return Err(Error::NoServer("the primary needs a synchronous standby, and none is connected".into()));
         }
@@ -168,11 +181,36 @@ impl Servers {
     }
 }
 
-impl Address {
-    /// Connects to one server, if it is the primary.
-    async fn connect(&self, server: &PgConnectOptions) -> Result<Primary> {
-        let mut connection = self.log_in(server).await?;
-        let row = sqlx::raw_sql(DESCRIBE).fetch_one(&mut connection).await?;
+async fn within<T>(timeout: Duration, work: impl Future<Output = Result<T>>) -> Result<T> {
+    let no_answer = |_| Err(Error::NoServer(format!("no answer within {} s", timeout.as_secs())));
+    tokio::time::timeout(timeout, work).await.unwrap_or_else(no_answer)
+}
+
+async fn fetch_row(connection: &mut PgConnection, query: &'static str) -> Result<PgRow> {
+    Ok(sqlx::raw_sql(query).fetch_one(connection).await?)
+}
+
+impl Server {
+    /// Its host and port.
+    fn place(&self) -> String {
+        format!("{}:{}", self.options.get_host(), self.options.get_port())
+    }
+
+    /// Connects to the server, if it is the primary.
+    async fn connect(&self) -> Result<Primary> {
+        let addresses = within(LOOKUP_TIMEOUT, self.addresses()).await?;
+        within(CONNECT_TIMEOUT, self.connect_at(&addresses)).await
+    }
+
+    /// Its IP addresses. A Unix socket has none.
+    async fn addresses(&self) -> Result<Vec<SocketAddr>> {
+        let Some(host) = &self.host else { return Ok(Vec::new()) };
+        Ok(resolver::resolve(host, self.options.get_port()).await.map_err(sqlx::Error::Io)?)
+    }
+
+    async fn connect_at(&self, addresses: &[SocketAddr]) -> Result<Primary> {
+        let mut connection = self.log_in(addresses).await?;
+        let row = fetch_row(&mut connection, DESCRIBE).await?;
         if row.try_get::<bool, _>("standby")? {
             connection.close().await?;
             return Err(Error::NoServer("it is a standby".into()));
@@ -182,27 +220,39 @@ impl Address {
     }
 
     /// Tries the transports that `sslmode` allows.
-    async fn log_in(&self, server: &PgConnectOptions) -> Result<PgConnection> {
-        let is_unix_socket = server.get_socket().is_some() || server.get_host().starts_with('/');
-        let transports = if is_unix_socket { &[Transport::Plain] } else { self.tls.transports() };
+    async fn log_in(&self, addresses: &[SocketAddr]) -> Result<PgConnection> {
+        let transports = if self.host.is_none() { &[Transport::Plain] } else { self.tls.transports() };
         let mut refusals = Vec::new();
         for transport in transports {
             let (name, result) = match transport {
-                Transport::Plain => ("without TLS", server.connect().await.map_err(Error::from)),
+                Transport::Plain => ("without TLS", self.log_in_without_tls(addresses).await),
                 Transport::Tls => {
                     // A file that can't be read is no reason to go on without encryption.
                     let config = tunnel::config(&self.tls)?;
-                    ("with TLS", Box::pin(tunnel::connect(server, self.hostaddr.as_deref(), config)).await)
+                    ("with TLS", Box::pin(tunnel::connect(&self.options, addresses, config)).await)
                 }
             };
             match result {
                 // A pooler reports a refused login with this code.
                 Err(error) if error.code().as_deref() == Some("08P01") && transports.last() != Some(transport) => (),
+                Err(Error::Unusable(reason)) if self.tls.is_checked_by_default => return Err(Error::Unsafe(reason)),
                 Err(error) if error.is_permanent() => refusals.push(format!("{name}: {error}")),
                 result => return result,
             }
         }
         Err(Error::Unusable(refusals.join("; ")))
+    }
+
+    /// Logs in at the first of the `addresses` that accepts a connection.
+    async fn log_in_without_tls(&self, addresses: &[SocketAddr]) -> Result<PgConnection> {
+        let Some((last, others)) = addresses.split_last() else { return Ok(self.options.connect().await?) };
+        for address in others {
+            match self.options.clone().hostaddr(address.ip()).connect().await {
+                Err(sqlx::Error::Io(_)) => (),
+                result => return Ok(result?),
+            }
+        }
+        Ok(self.options.clone().hostaddr(last.ip()).connect().await?)
     }
 }
 

@@ -1,4 +1,6 @@
 //! The TLS parameters of an address, with the meaning that libpq gives them. `tunnel.rs` applies them.
+//!
+//! Only the default differs: without `sslmode`, a remote server must have a valid certificate for its name.
 
 use crate::BadAddress;
 use std::collections::BTreeMap;
@@ -37,31 +39,43 @@ pub(crate) enum Roots {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TlsSettings {
     mode: Mode,
+    /// Whether the certificate is checked although the address has no `sslmode`.
+    pub(crate) is_checked_by_default: bool,
     pub(crate) roots: Roots,
     /// The files with the client's certificate and its key.
     pub(crate) identity: Option<(PathBuf, PathBuf)>,
 }
 
 impl TlsSettings {
-    /// Reads the `parameters` of an address. `default_file` returns a file of `~/.postgresql` if it exists.
+    /// Reads the `parameters` of an address for one server. `default_file` returns a file of `~/.postgresql` if it exists.
     ///
     /// # Errors
     /// If they ask for a check that can't be made.
     pub(crate) fn new(
         parameters: &BTreeMap<String, String>,
+        is_remote: bool,
         default_file: impl Fn(&str) -> Option<PathBuf>,
     ) -> Result<Self, BadAddress> {
         let refuse = |reason: &str| Err(BadAddress::Part(reason.to_owned()));
         let file =
             |parameter: &str, name: &str| parameters.get(parameter).map(PathBuf::from).or_else(|| default_file(name));
+        let is_checked_by_default = is_remote && !parameters.contains_key("sslmode");
         let roots = match file("sslrootcert", "root.crt") {
             Some(path) if path == Path::new("system") => Roots::System,
             Some(path) => Roots::File(path),
+            None if is_checked_by_default => Roots::System,
             None => Roots::Unchecked,
         };
         let mode = match parameters.get("sslmode").map(|mode| mode.to_lowercase()).as_deref() {
-            None if roots == Roots::System => Mode::VerifyFull,
-            Some("disable") => return Ok(Self { mode: Mode::Disable, roots: Roots::Unchecked, identity: None }),
+            None if is_checked_by_default || roots == Roots::System => Mode::VerifyFull,
+            Some("disable") => {
+                return Ok(Self {
+                    mode: Mode::Disable,
+                    is_checked_by_default,
+                    roots: Roots::Unchecked,
+                    identity: None,
+                });
+            }
             Some("allow") => Mode::Allow,
             None | Some("prefer") => Mode::Prefer,
             Some("require") => Mode::Require,
@@ -89,7 +103,7 @@ impl TlsSettings {
             (Some(_), None) => return refuse("a client certificate needs its key: set sslkey to its file"),
             (None, _) => None,
         };
-        Ok(Self { mode, roots, identity })
+        Ok(Self { mode, is_checked_by_default, roots, identity })
     }
 
     /// The attempts to connect, in their order.
@@ -114,7 +128,7 @@ mod tests {
 
     fn read(query: &str, default_files: &[&str]) -> Result<TlsSettings, String> {
         let parameters = url::form_urlencoded::parse(query.as_bytes()).into_owned().collect();
-        TlsSettings::new(&parameters, |name| default_files.contains(&name).then(|| name.into()))
+        TlsSettings::new(&parameters, true, |name| default_files.contains(&name).then(|| name.into()))
             .map_err(|error| error.to_string())
     }
 

@@ -17,6 +17,7 @@ use sqlx::postgres::{PgConnectOptions, PgConnection};
 use std::fmt::Display;
 use std::fs::Permissions;
 use std::io;
+use std::net::SocketAddr;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::sync::Arc;
@@ -30,13 +31,13 @@ const SSL_REQUEST: [u8; 8] = [0, 0, 0, 8, 4, 210, 22, 47];
 /// Size of the buffer for each direction.
 const BUFFER: usize = 32 << 10;
 
-/// Connects to `server` with TLS. `address` replaces the lookup of its host.
+/// Connects to `server` with TLS, at the first of its `addresses` that accepts.
 pub(crate) async fn connect(
     server: &PgConnectOptions,
-    address: Option<&str>,
+    addresses: &[SocketAddr],
     config: ClientConfig,
 ) -> Result<PgConnection> {
-    let mut encrypted = handshake(server, address, config).await?;
+    let mut encrypted = handshake(server, addresses, config).await?;
     let no_socket = |error| Error::Unusable(format!("TLS needs a socket in the temporary directory (TMPDIR): {error}"));
     let directory = tempfile::Builder::new().prefix("bookend-").permissions(Permissions::from_mode(0o700)).tempdir();
     let directory = directory.map_err(no_socket)?;
@@ -54,13 +55,13 @@ pub(crate) async fn connect(
 
 async fn handshake(
     server: &PgConnectOptions,
-    address: Option<&str>,
+    addresses: &[SocketAddr],
     config: ClientConfig,
 ) -> Result<TlsStream<TcpStream>> {
     let host = server.get_host().trim_matches(['[', ']']);
     let name = ServerName::try_from(host.to_owned()).map_err(|error| Error::Unusable(format!("{host}: {error}")))?;
     let request = async {
-        let mut stream = TcpStream::connect((address.unwrap_or(host), server.get_port())).await?;
+        let mut stream = TcpStream::connect(addresses).await?;
         stream.set_nodelay(true)?;
         stream.write_all(&SSL_REQUEST).await?;
         Ok::<_, io::Error>((stream.read_u8().await?, stream))

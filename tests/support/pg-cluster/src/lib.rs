@@ -136,10 +136,10 @@ impl Cluster {
         self.install.run("pg_ctl", &["promote", "-w", "-s", "-D", &self.text(Server::Second)]).await.map(drop)
     }
 
-    /// The addresses of the servers as the host part of a URL, such as `127.0.0.1:5432,127.0.0.1:5433`.
+    /// The addresses of the servers so far as the host part of a URL, such as `127.0.0.1:5432,127.0.0.1:5433`.
     pub fn hosts(&self) -> String {
-        let ports = [Server::First, Server::Second].map(|server| format!("127.0.0.1:{}", self.port(server)));
-        ports.join(",")
+        let servers = [Server::First, Server::Second].into_iter().filter(|server| self.path(*server).exists());
+        servers.map(|server| format!("127.0.0.1:{}", self.port(server))).collect::<Vec<_>>().join(",")
     }
 
     /// Runs SQL at the primary, and returns its output.
