@@ -77,10 +77,14 @@ enum Command {
     },
     /// Stop the shop, or some replicas; the data is kept
     ///
-    /// A catalog that is stopped while another one runs hands its work over, so everything stays on sale.
+    /// A catalog that is stopped while another one runs hands its work over, so everything stays on sale. An order replica
+    /// is stopped only when the others have its orders.
     Down {
         /// The replicas, such as catalogB orderB
         replicas: Vec<ReplicaName>,
+        /// Stop an order replica even if the others lack some of its orders
+        #[arg(long)]
+        force: bool,
     },
     /// Apply a changed env.cfg while the shop stays open
     ///
@@ -325,7 +329,8 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Run { start, sample_purchases } => return run::run(shop, &start, sample_purchases).await,
         Command::Demo => return crate::demo::demo().await,
         Command::Create { stock } => shop.create(stock.as_deref())?,
-        Command::Down { replicas } => stop::down(&shop, &replicas).await?,
+        Command::Down { replicas, .. } if replicas.is_empty() => stop::down(&shop, &[]).await?,
+        Command::Down { replicas, force } => stop::down_only(&shop, &replicas, force).await?,
         Command::Reload { replicas } => reload::reload(&mut shop, &replicas).await?,
         Command::Status { ignore_alarms } => return status::status(&shop, ignore_alarms).await,
         Command::Logs(arguments) => logs::logs(&shop, &arguments).await?,

@@ -26,6 +26,7 @@ mod names;
 mod offsite_copy;
 mod opener;
 mod opening_stock;
+mod order_copies;
 mod other_version;
 mod out;
 mod package;

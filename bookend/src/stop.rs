@@ -15,6 +15,16 @@ use std::time::{Duration, Instant};
 pub(crate) const STOPS_WITHIN: Duration = Duration::from_secs(10);
 const POLL: Duration = Duration::from_millis(50);
 
+/// Stops some replicas of a shop that stays open.
+pub(crate) async fn down_only(shop: &Shop, replicas: &[ReplicaName], force: bool) -> Result<(), Fatal> {
+    // The replicas and the other machines run the version that the shop has.
+    crate::other_version::pass_on(shop, std::env::args_os().skip(1))?;
+    if !force {
+        shop.wait_for_order_copies(replicas).await?;
+    }
+    down(shop, replicas).await
+}
+
 /// Stops these replicas one after the other. Without any, it stops the shop on all its machines.
 pub(crate) async fn down(shop: &Shop, replicas: &[ReplicaName]) -> Result<(), Fatal> {
     let is_stopping = |catalog: &Member| match replicas {
@@ -39,7 +49,8 @@ pub(crate) async fn down(shop: &Shop, replicas: &[ReplicaName]) -> Result<(), Fa
 
 async fn down_anywhere(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(), Fatal> {
     if let Some((replica, machine)) = replica.and_then(|replica| Some((replica, shop.machine_of(replica)?))) {
-        return machine.bookend(&["down", replica.as_str()]).await;
+        // This machine has waited for the copies, and knows which other replicas stop too.
+        return machine.bookend(&["down", "--force", replica.as_str()]).await;
     }
     let mut misses_machines = false;
     let roster = match shop.roster() {

@@ -92,6 +92,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .body_up_to(BATCH_BYTES)
             .post(customers::keep)
             .example(r#"[{"id":"00000000-0000-4000-8000-000000000001","sealed":"c2VhbGVk"}]"#),
+        internal(paths::FETCH_CUSTOMERS).post(customers::fetch),
         internal(paths::CUSTOMER)
             .body_up_to(customers::MAX_BYTES)
             .get(customers::show)

@@ -40,7 +40,8 @@ pub(crate) async fn fetch_missing(coordinator: &Coordinator) {
     }
 }
 
-async fn fetch(coordinator: &Coordinator) -> Result<(), String> {
+/// Like [`fetch_missing`], but returns the error.
+pub(crate) async fn fetch(coordinator: &Coordinator) -> Result<(), String> {
     let mut after = None;
     loop {
         let missing = coordinator.store.missing_customers(after, PART).await.map_err(|error| error.to_string())?;

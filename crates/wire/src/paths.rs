@@ -239,6 +239,8 @@ pub const LEASE_MAILS: &str = "/internal/mails/lease";
 pub const CHANGE_MAIL_LEASES: &str = "/internal/mails/change";
 /// Returns the figures of a period.
 pub const REPORT: &str = "/internal/report";
+/// Fetches the missing data of customers from the peers now.
+pub const FETCH_CUSTOMERS: &str = "/internal/fetch-customers";
 /// Returns the last entry of a catalog's actor that an order refers to.
 pub const EVIDENCE: &str = "/internal/evidence/{actor}";
 /// Answers a [`LastSalesRequest`](crate::evidence::LastSalesRequest).

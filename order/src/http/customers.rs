@@ -1,6 +1,7 @@
 //! The data of customers: stores what frontends have encrypted, and returns it.
 
 use super::AppState;
+use crate::missing_customers;
 use actix_web::HttpResponse;
 use actix_web::http::header::ContentType;
 use actix_web::web::{Bytes, Data, Json, Path};
@@ -29,6 +30,13 @@ pub(super) async fn keep(
 ) -> Result<Json<Vec<()>>, Refusal> {
     let keep = |customer| app.coordinator.replica.execute(Command::Keep(customer)).map_ok(drop);
     Ok(Json(try_join_all(customers.into_inner().into_iter().map(keep)).await?))
+}
+
+/// Fetches the data that orders name and this replica lacks, before a peer that has them is stopped.
+pub(super) async fn fetch(_: Insider, app: Data<AppState>) -> Result<Json<()>, Refusal> {
+    let unavailable = |detail: String| Problem::definite(503, ProblemKind::PeerUnavailable, detail);
+    missing_customers::fetch(&app.coordinator).await.map_err(unavailable)?;
+    Ok(Json(()))
 }
 
 pub(super) async fn show(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<HttpResponse, Refusal> {
