@@ -127,7 +127,7 @@ pub enum EventKind {
     Noted(CustomerId),
     /// Staff removed that note from the order's page.
     NoteRemoved(CustomerId),
-    /// Staff have looked at so many events that could not apply beside another one.
+    /// Staff have looked at so many conflicts between the work of disconnected replicas.
     ConflictsChecked(usize),
     /// Staff are about to cancel the order as a fake, without any mail.
     MarkedFake,

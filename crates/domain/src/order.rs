@@ -4,7 +4,7 @@ use crate::customer::{Handover, SoldBook, Terms};
 use crate::draw::Draw;
 use crate::event::{Event, EventKind};
 use crate::fulfilment::{Fulfilment, FulfilmentStep, reached};
-use crate::sale::{Refused, SaleRef, SoldLine};
+use crate::sale::{RecordedSale, Refused, SaleRef, SoldLine};
 use crate::tax::Taxes;
 use crate::{Buyer, Condition, ItemId, ItemState, OrderId, OrderNumber, Quantity};
 use serde::{Deserialize, Serialize};
@@ -30,6 +30,9 @@ pub struct Order {
     /// Other numbers of the order, if disconnected replicas sold it more than once.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub also: Vec<OrderNumber>,
+    /// The sales that it doesn't show in that case, by their entries and without steps.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_sales: Vec<RecordedSale>,
     pub buyer: Buyer,
     pub lines: Vec<SoldLine>,
     /// The time in Unix milliseconds.

@@ -63,6 +63,7 @@ pub fn order(RecordedSale { sale, at, mut advances }: RecordedSale, confirmed: b
         id: sale.order,
         number: sale.number,
         also: Vec::new(),
+        other_sales: Vec::new(),
         buyer: sale.buyer,
         lines: sale.lines,
         created_ms: sale.at_ms,
@@ -90,12 +91,15 @@ pub fn join(other: Order, new: Order) -> Order {
     let advances: BTreeSet<FulfilmentStep> = other.advances.iter().chain(&new.advances).copied().collect();
     let events: BTreeSet<Event> = other.events.iter().chain(&new.events).cloned().collect();
     let draws: BTreeSet<Draw> = other.draws.iter().chain(&new.draws).copied().collect();
+    let sales = [sale_of(&other), sale_of(&new)].into_iter().chain(other.other_sales.iter().cloned());
+    let sales: BTreeMap<SaleRef, RecordedSale> = sales.map(|sale| (sale.at, sale)).collect();
     let rank = |order: &Order| (!order.awaited_lines().is_empty(), !order.confirmed, order.sale);
     let mut stands = if rank(&new) < rank(&other) { new } else { other };
     stands.advances = advances.into_iter().collect();
     stands.events = events.into_iter().collect();
     stands.draws = draws.into_iter().collect();
     stands.also = numbers.into_iter().filter(|number| *number != stands.number).collect();
+    stands.other_sales = sales.into_values().filter(|sale| sale.at != stands.sale).collect();
     stands
 }
 
@@ -340,6 +344,16 @@ mod tests {
         let (found, confirmed) = (placed(1, 1), placed(2, 1));
         let joined = join(order(confirmed.clone(), true), order(found.clone(), false));
         assert_eq!((joined.number, joined.also), (confirmed.sale.number, vec![found.sale.number]));
+    }
+
+    #[test]
+    fn a_second_sale_at_another_price_is_a_conflict() {
+        let conflict_count = |cents| {
+            let mut second = placed(2, 1);
+            second.sale.lines[0].cost = Money::from_cents(cents).expect("a price");
+            crate::conflicts::conflicts(&join(order(placed(1, 1), true), order(second, true))).len()
+        };
+        assert_eq!([0, 950].map(conflict_count), [0, 1]);
     }
 
     #[test]

@@ -203,6 +203,7 @@ pub(crate) mod tests {
             id: OrderId(Uuid::from_u128(1)),
             number: OrderNumber(26),
             also: Vec::new(),
+            other_sales: Vec::new(),
             buyer: Buyer::default(),
             lines: items.map(line).collect(),
             created_ms: 0,

@@ -200,6 +200,7 @@ impl World {
             id: purchase.order,
             number: OrderNumber(196 + orders.len() as u64),
             also: Vec::new(),
+            other_sales: Vec::new(),
             buyer: purchase.buyer.clone(),
             lines,
             created_ms: 1_763_695_929_123 + orders.len() as u64,

@@ -7,6 +7,7 @@ mod check;
 mod clock;
 mod copies;
 mod currency;
+mod disconnected;
 #[cfg(target_os = "linux")]
 mod disk;
 mod handover;
@@ -28,6 +29,7 @@ mod shop_backups;
 mod special_orders;
 mod square;
 mod till;
+mod unsafe_postgres;
 mod updates;
 
 use cluster::Tier;

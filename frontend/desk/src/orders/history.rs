@@ -9,10 +9,11 @@ use domain::customer::Customer;
 use domain::draw::{BalanceEvent, Draw};
 use domain::event::{Disposal, Event, EventKind, Mail, MailOutcome};
 use domain::order::Order;
+use domain::sale::Sale;
 use domain::shortage::Shortage;
 use domain::waiting::{Fill, WaitingStep};
 use domain::{Fulfilment, FulfilmentStep, ItemId, OperatorName};
-use order_rules::conflicts::{conflicts, has_unchecked_conflicts};
+use order_rules::conflicts::{Conflict, conflicts, has_unchecked_conflicts};
 use order_rules::tasks::enclosures::enclosed;
 use order_rules::tasks::is_repeatable;
 use settings::payment_method;
@@ -48,13 +49,38 @@ impl History<'_> {
         entries.into_iter().rev().map(|(_, entry)| entry).collect()
     }
 
-    /// Describes the events that could not apply beside another one, unless staff have checked them.
+    /// Describes the conflicts of the order, unless staff have checked them.
     pub(super) fn unchecked_conflicts(&self) -> Vec<String> {
-        let describe = |event: &Event| {
-            let Entry { what, detail, when, .. } = self.event(event)?;
-            Some([what, detail, when.shown].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", "))
-        };
-        conflicts(self.order).into_iter().filter(|_| has_unchecked_conflicts(self.order)).filter_map(describe).collect()
+        if !has_unchecked_conflicts(self.order) {
+            return Vec::new();
+        }
+        conflicts(self.order).into_iter().map(|conflict| self.describe_conflict(conflict)).collect()
+    }
+
+    fn describe_conflict(&self, conflict: Conflict<'_>) -> String {
+        let texts = self.desk.texts;
+        let words = texts.desk_order_page();
+        match conflict {
+            Conflict::Event(event) => {
+                let parts = self.event(event).map_or_default(|entry| [entry.what, entry.detail, entry.when.shown]);
+                words.conflict(parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", "))
+            }
+            Conflict::OtherBasket(sale) => words.other_basket(self.describe_basket(sale)),
+            Conflict::OtherTotal(cents) => words.other_total(texts.money(cents, &self.desk.shop.currency)),
+            Conflict::PackedAndCancelled(item) => words.packed_and_cancelled(self.title(item)),
+            Conflict::ShippedAndCancelled => words.shipped_and_cancelled().into(),
+            Conflict::ShippedTwice => words.shipped_twice().into(),
+        }
+    }
+
+    /// Lists the books of a sale. An anonymous sale has no titles.
+    fn describe_basket(&self, sale: &Sale) -> String {
+        let lines = sale.lines.iter().enumerate().map(|(position, line)| {
+            let book = sale.terms.as_ref().and_then(|terms| terms.books.get(position));
+            let by_number = || self.desk.texts.desk_order_page().item_number(line.item);
+            format!("{} × {}", line.quantity.units(), book.map_or_else(by_number, |book| book.title.clone()))
+        });
+        lines.collect::<Vec<_>>().join(", ")
     }
 
     fn entry(&self, at_ms: u64, what: String, details: impl IntoIterator<Item = String>) -> Entry {

@@ -104,6 +104,7 @@ impl Knowledge {
             id: OrderId(Uuid::from_u128(1)),
             number: OrderNumber(self.sale.catalog.into()),
             also: Vec::new(),
+            other_sales: Vec::new(),
             buyer: Buyer::default(),
             lines: vec![SoldLine {
                 item: BOOK,

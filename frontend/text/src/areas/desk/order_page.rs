@@ -106,6 +106,22 @@ texts! {
         conflict(entry):
             en "Two entries were saved while part of the shop was down, and only one of them counts. The later one is “{entry}”. If both were intended, check this order’s books and payments, and record anything that’s missing.",
             de "Während ein Teil des Shops ausgefallen war, wurden zwei Einträge gespeichert, und nur einer davon zählt. Der spätere ist „{entry}“. Waren beide beabsichtigt, prüfen Sie die Bücher und Zahlungen dieser Bestellung und tragen Sie nach, was fehlt.";
+        other_basket(books):
+            en "While part of the shop was down, this order was also placed with other books: {books}. Only the books on this page count. Ask the customer whether they want the others too, and count the stock of all these titles.",
+            de "Während ein Teil des Shops ausgefallen war, wurde diese Bestellung auch mit anderen Büchern aufgegeben: {books}. Es zählen nur die Bücher auf dieser Seite. Fragen Sie nach, ob auch die anderen gewünscht sind, und zählen Sie den Bestand all dieser Titel.";
+        item_number(id): en "item number {id}", de "Artikelnummer {id}";
+        other_total(amount):
+            en "While part of the shop was down, this order was also confirmed with a total of {amount}. Only the total on this page counts. Check the discount, and what the customer has actually paid or had refunded, including at Stripe.",
+            de "Während ein Teil des Shops ausgefallen war, wurde diese Bestellung auch mit einem Gesamtbetrag von {amount} bestätigt. Es zählt nur der Betrag auf dieser Seite. Prüfen Sie den Rabatt und was tatsächlich bezahlt oder erstattet wurde, auch bei Stripe.";
+        packed_and_cancelled(title):
+            en "While part of the shop was down, copies of “{title}” were both packed and cancelled, so they may be missing from your stock. Take them out of the parcel if it’s still here, and count this title.",
+            de "Während ein Teil des Shops ausgefallen war, wurden Exemplare von „{title}“ sowohl gepackt als auch storniert. Sie können deshalb im Bestand fehlen. Nehmen Sie sie aus dem Paket, falls es noch da ist, und zählen Sie diesen Titel.";
+        shipped_and_cancelled:
+            en "While part of the shop was down, this order was cancelled, but it was also sent or collected. Check whether the customer has the books and has paid for them.",
+            de "Während ein Teil des Shops ausgefallen war, wurde diese Bestellung storniert, aber auch versandt oder abgeholt. Prüfen Sie, ob die Bücher übergeben und bezahlt wurden.";
+        shipped_twice:
+            en "While part of the shop was down, this order was sent or collected twice, but charged only once. Check whether the customer got the books twice, and count these titles.",
+            de "Während ein Teil des Shops ausgefallen war, wurde diese Bestellung zweimal versandt oder abgeholt, aber nur einmal berechnet. Prüfen Sie, ob die Bücher doppelt übergeben wurden, und zählen Sie diese Titel.";
         conflict_checked: en "I’ve checked this", de "Ich habe das geprüft";
         conflicts_checked: en "Duplicate entries checked", de "Doppelte Einträge geprüft";
     }

@@ -35,6 +35,7 @@ fn receipt(id: OrderId, basket: &Basket) -> Receipt {
         id,
         number: OrderNumber(196),
         also: Vec::new(),
+        other_sales: Vec::new(),
         buyer: "b".parse().expect("a buyer"),
         lines: sold(basket),
         created_ms: 1,

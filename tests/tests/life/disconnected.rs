@@ -1,0 +1,95 @@
+//! What replicas do while they can't reach each other is neither lost nor kept from staff.
+
+use crate::installation::Installation;
+use reqwest::Method;
+use serde_json::{Value, json};
+use std::time::Duration;
+use tests::service::{Service, TASK_TIMEOUT, until_status};
+use tests::{Answer, Bought, Cluster, assert_has, assert_lacks_wording, seed, wait_until};
+
+/// Buys copies of a book at an order replica, and takes these steps there.
+async fn sell(shop: &Cluster, replica: &str, key: &str, (item, copies): (u32, u64), steps: &[Value]) -> Bought {
+    let operator = shop.operator();
+    let buy = async || operator.buys(replica, item, copies, key).await.map_err(|refusal| refusal.to_string());
+    let bought = wait_until(TASK_TIMEOUT, "the copies are sold", buy).await;
+    let path = format!("/internal/orders/{}/step", bought.uuid);
+    for step in steps {
+        until_status(200, async || Answer::to(operator.as_replica(Method::POST, replica, &path).json(step)).await)
+            .await;
+    }
+    bought
+}
+
+#[tokio::test]
+async fn today_lists_orders_whose_two_sales_disagree() {
+    let stock = seed::books([(1, 100), (2, 100)]);
+    let service = Service::start_with_stock(Cluster::replicated().in_files(), &stock).await;
+    let shop = &service.shop;
+    wait_until(TASK_TIMEOUT, "catalogB has its share", async || {
+        let ready = shop.get("catalogB", "/readyz").await;
+        if ready.integer("/detail/units_held") >= 80 { Ok(()) } else { Err(ready.text) }
+    })
+    .await;
+    shop.wait_for_agreement(TASK_TIMEOUT).await;
+    let [pack, ship, cancel] = ["packed", "shipped", "cancelled"].map(|to| json!({"to": to}));
+    let (packed, shipped) = ([pack.clone()], [pack, ship]);
+    let reduced = [json!({"to": "cancelled", "lines": [{"item": 1, "copies": 1}]})];
+    let cancelled = [cancel];
+    // Half A sells three copies of book 1. Each case has its steps, the book and steps of half B, and what staff then read.
+    let cases: [(&[Value], u32, &[Value], &str); 4] = [
+        (&[], 2, &[], "also placed with other books"),
+        (&packed, 1, &reduced, "both packed and cancelled"),
+        (&shipped, 1, &cancelled, "was cancelled, but it was also sent"),
+        (&shipped, 1, &shipped, "sent or collected twice"),
+    ];
+
+    tokio::join!(shop.kill("catalogB"), shop.kill("orderB"));
+    let mut pages = Vec::new();
+    for (key, (steps, ..)) in cases.iter().enumerate() {
+        let bought = sell(shop, "orderA", &format!("key-{key}"), (1, 3), steps).await;
+        pages.push(format!("/desk/orders/{}", bought.number));
+    }
+    sell(shop, "orderA", "harmless", (1, 3), &packed).await;
+    tokio::join!(shop.kill("catalogA"), shop.kill("orderA"));
+    tokio::join!(shop.restart("catalogB"), shop.restart("orderB"));
+    for (key, (_, item, steps, _)) in cases.iter().enumerate() {
+        sell(shop, "orderB", &format!("key-{key}"), (*item, 3), steps).await;
+    }
+    sell(shop, "orderB", "harmless", (1, 3), &[]).await;
+    tokio::join!(shop.restart("catalogA"), shop.restart("orderA"));
+    shop.wait_for_agreement(TASK_TIMEOUT).await;
+
+    service.desk.wait_for_text("/desk/today", &["Entered twice, counted once (4)"]).await;
+    for (page, (.., words)) in pages.iter().zip(cases) {
+        service.desk.wait_for_text(page, &[words]).await;
+        let checked = service.follows(&format!("{page}/record"), &[("what", "checked"), ("before", "1")]).await;
+        assert_lacks_wording(&checked.text, &[words]);
+    }
+    wait_until(TASK_TIMEOUT, "the list is gone", async || {
+        let today = service.desk.opens("/desk/today").await;
+        if today.status == 200 && !today.text.contains("Entered twice") { Ok(()) } else { Err(today.to_string()) }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn an_order_replica_is_stopped_only_when_the_other_has_its_orders() {
+    let shop = Cluster::pairs().in_files().bare();
+    let bookend = Installation::new(&shop);
+    bookend.run("up", 0).await;
+    bookend.run("down orderA", 0).await;
+    let customer = shop.customer();
+    let body =
+        json!({"lines": [{"item": 1, "quantity": 1}], "customer": {"name": "Ann Lee", "email": "ann@example.org"}});
+    let request = || customer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", "first").json(&body);
+    let order = until_status(201, async || customer.send(request()).await).await.string("/uuid");
+
+    let start_the_other = async {
+        // Long enough for a command that doesn't wait to stop orderB.
+        tokio::time::sleep(Duration::from_secs(3)).await;
+        bookend.run("up orderA", 0).await;
+    };
+    let (output, ()) = tokio::join!(bookend.run("down orderB", 0), start_the_other);
+    assert_has(&output, &["waiting for its latest orders to reach orderA", "stopped"]);
+    customer.wait_for_text(&format!("/orders/{order}"), &["Ann Lee"]).await;
+}
