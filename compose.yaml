@@ -79,13 +79,13 @@ services:
     command: [cart, serve, --name, cartC]
     volumes: [cartc:/data, *secrets, *settings]
 
-  # `--scale cart=2` adds two cart replicas, which the others find in ZooKeeper. Compose can't give each a named volume, so each
-  # has a directory in this one.
+  # `EXTRA_CARTS=2` in the file .env adds two cart replicas, which the others find in ZooKeeper. Compose can't give each a named
+  # volume, so each has a directory in this one.
   cart:
     <<: *replica
-    command: [cart, serve, --name, auto]
+    command: [cart, serve, --name, auto, --extra-carts, "${EXTRA_CARTS:-0}"]
     volumes: [cart:/data, *secrets, *settings]
-    scale: 0
+    scale: ${EXTRA_CARTS:-0}
 
   zookeeper:
     image: docker.io/library/zookeeper:3.9

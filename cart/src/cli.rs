@@ -48,6 +48,9 @@ enum Command {
         /// The address of a replica that is not in env.cfg. Default with `--name auto`: a free port on this machine.
         #[arg(long, value_name = "IP:PORT")]
         address: Option<SocketAddr>,
+        /// With `--name auto`: how many replicas may share the data directory. One more refuses to join the shop.
+        #[arg(long, value_name = "NUMBER")]
+        extra_carts: Option<usize>,
         /// The ZooKeeper servers, for a replica without env.cfg.
         #[arg(long, value_name = "HOST:PORT,…", requires = "address")]
         zookeeper: Option<Ensemble>,
@@ -110,9 +113,9 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
     let shop = cli.shop;
     let configs = || shop.configs(Tier::Cart, None);
     match cli.command {
-        Command::Serve { serving: Serving { name, most_data_mib }, forget_after, address, zookeeper } => {
+        Command::Serve { serving: Serving { name, most_data_mib }, forget_after, address, extra_carts, zookeeper } => {
             let newcomer = match (address, zookeeper) {
-                (address, None) if name == AUTO => Some(Newcomer::auto(&shop, address)?),
+                (address, None) if name == AUTO => Some(Newcomer::auto(&shop, address, extra_carts)?),
                 (Some(address), Some(zookeeper)) => Some(Newcomer::named(&shop, &name, address, zookeeper)?),
                 (None, None) => None,
                 _ => return Err(Fatal::Usage("`--address` needs `--zookeeper`, or `--name auto`".into())),

@@ -41,9 +41,12 @@ impl Newcomer {
     /// Returns a replica with the first name that neither env.cfg nor another process uses. By default, it listens at a free
     /// port of this machine.
     ///
+    /// Beyond the first `limit` names, it takes only one that has data already. Compose passes the number of replicas that its
+    /// next `up` will keep, and the keys of any further replica would then lose a copy.
+    ///
     /// # Errors
     /// [`Fatal`] if env.cfg has no ZooKeeper, all names are taken, or the secrets of the shop are missing.
-    pub(super) fn auto(shop: &ShopArgs, address: Option<SocketAddr>) -> Result<Self, Fatal> {
+    pub(super) fn auto(shop: &ShopArgs, address: Option<SocketAddr>, limit: Option<usize>) -> Result<Self, Fatal> {
         let roster = shop.roster()?;
         if !matches!(roster.membership(), MembershipSetting::ZooKeeper(_)) {
             let env = shop.env_cfg();
@@ -55,6 +58,16 @@ impl Newcomer {
         let secrets = secrets(shop)?;
         let paths = Paths::new(&shop.data);
         let (name, file) = take_name(&paths, roster.free_names(Tier::Cart))?;
+        let position = roster.free_names(Tier::Cart).take_while(|free| *free != name).count();
+        let has_data = |paths: &Paths| paths.replica_dir(&name).exists();
+        let is_new = !has_data(&paths) && !paths.shared().is_some_and(|shared| has_data(&Paths::new(shared)));
+        if is_new && limit.is_some_and(|limit| position >= limit) {
+            return Err(Fatal::Usage(format!(
+                "{name} has not joined the shop, because the next `docker compose up` would remove it. Instead of using --scale, \
+                 put EXTRA_CARTS={} in the file .env beside compose.yaml, and run `docker compose up -d`",
+                position + 1
+            )));
+        }
         let no_address = |error| Fatal::Failed(format!("no free port for {name}: {error}"));
         let address = address.map_or_else(|| free_address(&roster), Ok).map_err(no_address)?;
         let member = member(name, address);
@@ -126,7 +139,7 @@ mod tests {
         let directory = tempfile::tempdir().expect("a directory");
         let shop = shop(directory.path(), ZOOKEEPER);
         Secrets::open(&shop.data).expect("created");
-        let start = || Newcomer::auto(&shop, None).map_err(|error| error.to_string()).expect("a name is free");
+        let start = || Newcomer::auto(&shop, None, None).map_err(|error| error.to_string()).expect("a name is free");
         let (first, second) = (start(), start());
         assert_eq!([&first, &second].map(|one| one.config.member.name.as_str()), ["cartB", "cartD"]);
         assert_ne!(first.config.member.port, second.config.member.port);
@@ -142,10 +155,23 @@ mod tests {
     }
 
     #[test]
+    fn only_a_replica_with_data_starts_beyond_the_limit() {
+        let directory = tempfile::tempdir().expect("a directory");
+        let shop = shop(directory.path(), ZOOKEEPER);
+        Secrets::open(&shop.data).expect("created");
+        let start = || Newcomer::auto(&shop, None, Some(1)).map_err(|error| error.to_string());
+        let _first = start().expect("it is within the limit");
+        let refusal = start().map(drop).expect_err("it is beyond the limit");
+        assert!(refusal.contains("put EXTRA_CARTS=2 in the file .env"), "{refusal}");
+        fs::create_dir(shop.data.join("cartD")).expect("created");
+        assert_eq!(start().expect("it has data").config.member.name.as_str(), "cartD");
+    }
+
+    #[test]
     fn a_free_name_needs_zookeeper_and_the_secrets_of_the_shop() {
         let directory = tempfile::tempdir().expect("a directory");
         let refusal = |more| {
-            let refused = Newcomer::auto(&shop(directory.path(), more), None).map(|_| ());
+            let refused = Newcomer::auto(&shop(directory.path(), more), None, None).map(|_| ());
             refused.map_err(|error| error.to_string()).expect_err("refused")
         };
         assert!(refusal("").contains("needs `membership=zookeeper`"), "{}", refusal(""));
