@@ -145,8 +145,14 @@ impl MachineFiles {
             write(&shop.env_cfg, &self.env_cfg)?;
         }
         shop.create_directories()?;
-        for (name, text) in self.secrets.iter().filter(|(name, _)| SECRET_FILES.contains(&name.as_str())) {
-            write_secret(&data, name, text).map_err(failed)?;
+        // The id comes last, because it shows that the other secrets are there.
+        for name in SECRET_FILES.into_iter().rev() {
+            match self.secrets.get(name) {
+                Some(text) => write_secret(&data, name, text).map_err(failed)?,
+                // The interrupted creation of another shop may have left it.
+                None if !shop.has_secrets() => drop(fs::remove_file(data.join(name))),
+                None => (),
+            }
         }
         if self.is_certificate_unfit && has_valid_certificate(shop) {
             return Ok(());

@@ -1,9 +1,9 @@
 //! The id and the secrets of a cluster, which only its processes know.
 //!
-//! There is one token for each purpose, so that each can be replaced alone. Where the file of a purpose is missing, its value
-//! is derived from `cluster.token`, the only token in data of the first release.
+//! There is one random token for each purpose, so that none reveals another, and each can be replaced alone. Shops that were
+//! created up to version 0.7.0 began with `cluster.token` only, and derive from it the tokens whose files they lack.
 //!
-//! All processes of a new cluster start at the same time, and each may find both files missing. Only one of them succeeds in
+//! All processes of a new cluster start at the same time, and each may find the files missing. Only one of them succeeds in
 //! creating a file, and all then read that one. The comparison with a token from a caller is not here, because it must take
 //! constant time.
 
@@ -19,12 +19,14 @@ use thiserror::Error;
 
 const ID_FILE: &str = "cluster.id";
 const ID_BYTES: usize = 16;
+/// The last 32 bits of the id of a shop whose tokens are independent. The id is the one file that every copy of the secrets has.
+const INDEPENDENT_MARK: u128 = 0xb00c_e4d2;
 const TOKEN_FILE: &str = "cluster.token";
 const OPERATOR_FILE: &str = "operator.token";
 const SIGNING_FILE: &str = "signing.token";
 const NAMES_FILE: &str = "names.token";
 const TOKEN_BYTES: usize = 32;
-/// The files that all machines of a shop need. The last three may be missing.
+/// The files that all machines of a shop need. The last three may be missing in a shop of an earlier version.
 pub const SECRET_FILES: [&str; 6] = [ID_FILE, TOKEN_FILE, OPERATOR_FILE, SIGNING_FILE, NAMES_FILE, Restore::FILE];
 
 /// The secrets of a cluster, from its data directory.
@@ -57,20 +59,30 @@ impl Secrets {
         let data_dir = &Paths::new(data_dir).secrets();
         fs::create_dir_all(data_dir).map_err(|reason| SecretsError::io("create", data_dir, reason))?;
 
+        let exists = |name: &str| data_dir.join(name).symlink_metadata().is_ok();
+        if !exists(ID_FILE) && !exists(TOKEN_FILE) {
+            // In this order, so that a process that finds the id also finds the secret that can't be made later.
+            create_if_missing(data_dir, NAMES_FILE, random_hex::<TOKEN_BYTES>)?;
+            create_if_missing(data_dir, ID_FILE, || Ok(format!("{}{INDEPENDENT_MARK:08x}", random_hex::<12>()?)))?;
+        }
         let path = data_dir.join(ID_FILE);
         create_if_missing(data_dir, ID_FILE, random_hex::<ID_BYTES>)?;
         let (text, _mode) = read(&path)?;
-        let cluster = text.parse().map_err(|_| SecretsError::MalformedId { path })?;
+        let cluster: ClusterId = text.parse().map_err(|_| SecretsError::MalformedId { path })?;
 
+        if cluster.has_independent_tokens() {
+            if !exists(NAMES_FILE) {
+                return Err(SecretsError::Missing { path: data_dir.join(NAMES_FILE) });
+            }
+            create_if_missing(data_dir, OPERATOR_FILE, random_hex::<TOKEN_BYTES>)?;
+            create_if_missing(data_dir, SIGNING_FILE, random_hex::<TOKEN_BYTES>)?;
+        }
         create_if_missing(data_dir, TOKEN_FILE, random_hex::<TOKEN_BYTES>)?;
         let token = Token::read(data_dir, TOKEN_FILE)?;
-        // All machines of a shop derive the same one.
+        // All machines of an earlier shop derive the same one.
         create_if_missing(data_dir, OPERATOR_FILE, || Ok(derived_token(&token)))?;
         let operator = Token::read(data_dir, OPERATOR_FILE)?;
-        let own_or_shared = |name: &str| {
-            let has_own = data_dir.join(name).symlink_metadata().is_ok();
-            if has_own { Token::read(data_dir, name) } else { Ok(token.clone()) }
-        };
+        let own_or_shared = |name: &str| if exists(name) { Token::read(data_dir, name) } else { Ok(token.clone()) };
         let (signing, names) = (own_or_shared(SIGNING_FILE)?, own_or_shared(NAMES_FILE)?);
         Ok(Self { cluster, token, operator, signing, names, restores: read_restores(data_dir)?, encrypt: false })
     }
@@ -145,16 +157,22 @@ pub enum Replaceable {
     Signing,
 }
 
-/// Derives the default operator token. The derivation is one-way, so it does not reveal the token of the replicas.
+/// Derives the operator token of an earlier shop. The derivation is one-way, so it does not reveal the token of the replicas.
 fn derived_token(token: &Token) -> String {
     blake3::Hash::from_bytes(blake3::derive_key("bookend operator token v1", token.0.as_bytes())).to_hex().to_string()
 }
 
-/// The id of a cluster: 128 random bits, written as 32 hexadecimal digits.
+/// The id of a cluster: 128 bits, of which at least 96 are random, written as 32 hexadecimal digits.
 ///
 /// It is not secret. It tells clusters on the same machine apart.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClusterId(u128);
+
+impl ClusterId {
+    const fn has_independent_tokens(self) -> bool {
+        self.0 & 0xffff_ffff == INDEPENDENT_MARK
+    }
+}
 
 impl fmt::Display for ClusterId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -225,6 +243,10 @@ pub enum SecretsError {
         /// Its permission bits.
         mode: u32,
     },
+    /// Only some of the secrets were copied. With another secret, this machine would store data that no other can read.
+    #[error("{} is missing: copy all .token files from another of the shop's machines, or from a backup. If it is lost for \
+         good, move cluster.id and the other .token files elsewhere, and see `bookend secrets accept --help`", path.display())]
+    Missing { path: PathBuf },
     /// The content of the token file is invalid.
     #[error("{} does not hold a token (64 hexadecimal digits): restore it from a backup of the data directory", path.display())]
     MalformedToken { path: PathBuf },

@@ -100,7 +100,7 @@ async fn enters(stage: &Stage, frontend: usize, path: &str, email: &str) -> u16 
 }
 
 fn account_key(stage: &Stage, email: &str) -> Key {
-    let names = blake3::derive_key("bookend frontend account name v1", stage.secrets.token.expose().as_bytes());
+    let names = blake3::derive_key("bookend frontend account name v1", stage.secrets.names.expose().as_bytes());
     Key::from_parts("account", blake3::keyed_hash(&names, email.as_bytes()).to_hex()).expect("a key")
 }
 

@@ -3,10 +3,11 @@
 use super::{assert_start_refused, objection};
 use cluster::SECRET_FILES;
 use pg_cluster::Cluster as Database;
+use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
-use tests::commands::{done, output_text};
+use tests::commands::{back_up, done, lose_data, output_text, restore};
 use tests::service::{Service, orders};
 use tests::{Cluster, Ports, new_list};
 
@@ -32,6 +33,30 @@ async fn fill(shop: &Cluster) -> String {
     let list = new_list(shop, "frontend").await;
     shop.closes().await;
     list
+}
+
+#[tokio::test]
+async fn a_new_shop_has_independent_secrets_and_needs_them_all() {
+    let shop = Cluster::builder().carts(0).in_files().bare();
+    let data = shop.paths().root();
+    lose_data(&shop);
+    succeeds(&shop, &["create"]).await;
+    let read_tokens = || {
+        ["cluster.token", "operator.token", "signing.token", "names.token"]
+            .map(|name| fs::read_to_string(data.join(name)).expect(name))
+    };
+    let tokens = read_tokens();
+    assert_eq!(BTreeSet::from(tokens.clone()).len(), 4);
+    fs::remove_file(data.join("operator.token")).expect("removed");
+    succeeds(&shop, &["up"]).await;
+    succeeds(&shop, &["down"]).await;
+    assert_ne!(read_tokens()[1], tokens[1], "the operator's token follows from another one");
+
+    let tokens = read_tokens();
+    restore(&shop, &[&back_up(&shop).await]).await;
+    assert_eq!(read_tokens(), tokens);
+    fs::remove_file(data.join("names.token")).expect("removed");
+    assert!(objection(&shop, &["frontend", "serve", "--name", "frontend"]).await.contains("names.token is missing"));
 }
 
 #[tokio::test]
@@ -89,6 +114,7 @@ async fn released_data_refuses_secrets_that_decrypt_no_customer() {
     for command in [&["up"][..], &["order", "serve", "--name", "orderA"], &["up"]] {
         assert!(objection(&shop, command).await.contains(ADVICE), "{command:?}");
     }
+    move_secrets(data, &data.with_file_name("wrong"));
     move_secrets(&data.with_file_name("lost"), data);
     shop.opens().await;
 }

@@ -287,7 +287,7 @@ fn copy_everything(shop: &Shop, replica: Replica, to: &Path) -> Result<(), Chaos
     let witness = there.witness(&name(replica));
     std::fs::create_dir_all(witness.parent().unwrap_or(to)).during("making a directory")?;
     std::fs::copy(from.witness(&name(replica)), witness).during("copying the witness")?;
-    for secret in ["cluster.id", "cluster.token"] {
+    for secret in cluster::SECRET_FILES.into_iter().filter(|secret| from.root().join(secret).exists()) {
         std::fs::copy(from.root().join(secret), to.join(secret)).during("copying the secrets")?;
     }
     Ok(())

@@ -8,6 +8,8 @@ use std::thread;
 
 use cluster::{ClusterId, Replaceable, Secrets, SecretsError};
 
+const FILES: [&str; 5] = ["cluster.id", "cluster.token", "names.token", "operator.token", "signing.token"];
+
 fn mode(path: &Path) -> u32 {
     fs::metadata(path).expect("the file is there").permissions().mode() & 0o7777
 }
@@ -22,7 +24,7 @@ fn file_names(dir: &Path) -> Vec<String> {
 }
 
 #[test]
-fn the_first_start_creates_both_files_and_later_ones_read_them() {
+fn the_first_start_creates_the_files_and_later_ones_read_them() {
     let dir = tempfile::tempdir().expect("a directory");
     let data = dir.path().join("new/data");
     let first = Secrets::open(&data).expect("made");
@@ -30,7 +32,7 @@ fn the_first_start_creates_both_files_and_later_ones_read_them() {
     assert_eq!(first.cluster, again.cluster);
     assert_eq!(first.token.expose(), again.token.expose());
     assert_eq!(first.token.expose().len(), 64);
-    assert_eq!(file_names(&data), ["cluster.id", "cluster.token", "operator.token"]);
+    assert_eq!(file_names(&data), FILES);
     assert_eq!(mode(&data.join("cluster.token")), 0o600);
 }
 
@@ -61,8 +63,9 @@ fn eight_processes_that_start_at_once_get_the_same_secrets() {
         for secrets in &all {
             assert_eq!(secrets.cluster, all[0].cluster);
             assert_eq!(secrets.token.expose(), all[0].token.expose());
+            assert_eq!(secrets.names.expose(), all[0].names.expose());
         }
-        assert_eq!(file_names(dir.path()), ["cluster.id", "cluster.token", "operator.token"]);
+        assert_eq!(file_names(dir.path()), FILES);
     }
 }
 
@@ -110,6 +113,8 @@ fn a_file_with_invalid_content_is_refused_and_not_changed() {
 #[test]
 fn each_secret_is_replaced_alone_and_the_names_of_stored_data_stay() {
     let dir = tempfile::tempdir().expect("a directory");
+    // The id of a shop that has begun with `cluster.token` only.
+    fs::write(dir.path().join("cluster.id"), "a".repeat(32)).expect("written");
     let shown = || {
         let Secrets { token, operator, signing, names, .. } = Secrets::open(dir.path()).expect("read");
         [token, operator, signing, names].map(|token| token.expose().to_owned())
