@@ -46,6 +46,9 @@ const UNFINISHED: &str = ".unfinished";
 /// An unfinished file that has not grown for this long is from a backup that was killed. A newer one may be another machine's.
 const ABANDONED_AFTER: Duration = Duration::from_hours(1);
 
+const NO_KEY: &str = "the backup is on this machine only: backup_command gets only encrypted files, and the shop has no key yet. \
+    At the desk, open Settings, Backups, and press \"Create a backup key\". Or set `backup_recipient` in env.cfg";
+
 /// The options of the command.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct BackupArgs {
@@ -127,6 +130,13 @@ pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fat
     .await
 }
 
+/// Returns the public keys for the backups of a shop whose settings have these `states`, and whose names have this `secret`.
+pub(crate) fn saved_keys(roster: &Roster, states: &[String], secret: &str) -> Vec<String> {
+    let backup_key = frontend::stored_backup_key(states, secret).unwrap_or_default();
+    let target = frontend::stored_offsite_setting(states, secret).unwrap_or_default();
+    offsite::saved_keys(&roster.backups().recipients, &backup_key, &target)
+}
+
 /// One run of the command. No other runs on this machine meanwhile.
 struct Attempt {
     shop: Shop,
@@ -142,7 +152,7 @@ struct Attempt {
 impl Attempt {
     /// Does all that `env.cfg` asks for, and records the result for the desk and the alarms.
     fn run_scheduled(&mut self, only_command: bool) -> Result<(), Fatal> {
-        let file = if only_command { self.newest_file() } else { self.write_and_prune() };
+        let file = if only_command { self.file_to_copy() } else { self.write_and_prune() };
         let done = file.map_err(|error| (BackupStage::File, error));
         let done = done.and_then(|file| self.copy(&file).map_err(|error| (BackupStage::Command, error)));
         let failure = done.as_ref().err().map(|(stage, error)| BackupFailure {
@@ -152,6 +162,16 @@ impl Attempt {
         });
         self.record(|status| *status = BackupStatus { failure, percent: None, ..status.clone() });
         done.map_err(|(_, error)| error)
+    }
+
+    /// Returns the newest file, or a new one if that is from before the key was saved.
+    fn file_to_copy(&mut self) -> Result<BackupFile, Fatal> {
+        let file = self.newest_file()?;
+        if file.is_encrypted || self.recipients(&self.sources()?)?.is_empty() {
+            Ok(file)
+        } else {
+            self.write_and_prune()
+        }
     }
 
     fn newest_file(&self) -> Result<BackupFile, Fatal> {
@@ -167,11 +187,15 @@ impl Attempt {
         let folder = self.directory.path().to_owned();
         fs::create_dir_all(&folder).map_err(at(&folder))?;
         remove_abandoned_files(&folder);
-        let is_encrypted = !self.recipients().is_empty();
-        let (at_ms, name) = self.free_name(is_encrypted);
+        // The backup has all that was confirmed before its time, so the sources are read afterwards.
+        let at_ms = self.free_time();
+        let sources = self.sources()?;
+        let recipients = self.recipients(&sources)?;
+        let is_encrypted = !recipients.is_empty();
+        let name = self.directory.name_at(at_ms, is_encrypted);
         let (path, draft) = (folder.join(&name), folder.join(format!("{name}{UNFINISHED}")));
         let output = File::create_new(&draft).map_err(at(&folder))?;
-        let written = self.write_and_check(output, &draft, at_ms);
+        let written = self.write_and_check(&sources, &recipients, output, &draft, at_ms);
         let header = written.and_then(|header| fs::rename(&draft, &path).map(|()| header).map_err(at(&path)));
         let header = header.inspect_err(|_| drop(fs::remove_file(&draft)))?;
         // Not every file system can sync a directory.
@@ -198,36 +222,50 @@ impl Attempt {
             ));
         }
         if is_encrypted {
-            say("It is encrypted: `bookend restore` needs the private key.");
+            say("It is encrypted: `bookend restore` needs your key file or recovery file.");
         } else if !self.is_for_rollback {
             say(
-                "It is not encrypted and contains the shop's secrets. Keep it safe, and store a copy away from this machine.",
+                "It is not encrypted and contains the shop's secrets. Before you store a copy elsewhere, create a backup key at the \
+                 desk, under Settings, Backups, and back up again.",
             );
         }
         Ok(file)
     }
 
-    /// A rollback has no private key.
-    fn recipients(&self) -> &[String] {
-        if self.is_for_rollback { &[] } else { &self.roster.backups().recipients }
+    fn sources(&self) -> Result<Sources, Fatal> {
+        Sources::open(&self.shop, &self.roster, &self.secrets)
     }
 
-    /// Returns the time and the name of a backup that begins now. Names have whole seconds, so this may wait for the next one.
-    fn free_name(&self, is_encrypted: bool) -> (u64, String) {
+    /// The later program encrypts the backup for a rollback, in a way that it can reverse.
+    fn recipients(&self, sources: &Sources) -> Result<Vec<String>, Fatal> {
+        if self.is_for_rollback {
+            return Ok(Vec::new());
+        }
+        Ok(saved_keys(&self.roster, &sources.read_object(frontend::SETTINGS_KEY)?, self.secrets.names.expose()))
+    }
+
+    /// Returns the time of a backup that begins now. Names have whole seconds, so this may wait for the next one.
+    fn free_time(&self) -> u64 {
         loop {
             let at_ms = clock::now_ms();
-            let name = self.directory.name_at(at_ms, is_encrypted);
-            if self.directory.find(&name).is_none() {
-                return (at_ms, name);
+            let names = [false, true].map(|is_encrypted| self.directory.name_at(at_ms, is_encrypted));
+            if names.iter().all(|name| self.directory.find(name).is_none()) {
+                return at_ms;
             }
             std::thread::sleep(Duration::from_millis(1000 - at_ms % 1000));
         }
     }
 
-    fn write_and_check(&mut self, output: File, draft: &Path, at_ms: u64) -> Result<Header, Fatal> {
-        let keys = Recipients::with_check_key(self.recipients());
-        let (recipients, check_key) = keys.map_err(|error| Fatal::Usage(error.to_string()))?;
-        let sources = Sources::open(&self.shop, &self.roster, &self.secrets)?;
+    fn write_and_check(
+        &mut self,
+        sources: &Sources,
+        keys: &[String],
+        output: File,
+        draft: &Path,
+        at_ms: u64,
+    ) -> Result<Header, Fatal> {
+        let (recipients, check_key) =
+            Recipients::with_check_key(keys).map_err(|error| Fatal::Usage(error.to_string()))?;
         let header = sources.header(at_ms, MachineFiles::read(&self.shop, &self.roster)?.into_backup());
         let folder = draft.parent().unwrap_or(draft);
         let mut writer = BackupWriter::new(BufWriter::new(output), &recipients, &header).map_err(at(folder))?;
@@ -306,6 +344,9 @@ impl Attempt {
 
     fn copy(&mut self, file: &BackupFile) -> Result<(), Fatal> {
         let Some(command) = self.roster.backups().command.clone() else { return Ok(()) };
+        if !file.is_encrypted {
+            return Err(failed(NO_KEY));
+        }
         self.record(|status| status.percent = Some(100));
         let folder = self.shop.env_cfg.parent().unwrap_or(Path::new("/"));
         copy_command::run(command.expose(), &self.directory.path().join(&file.name), folder)?;

@@ -117,7 +117,8 @@ enum Command {
     Host(Host),
     /// Back up the whole shop to one file while it stays open, and verify the file
     ///
-    /// The file contains every machine's data, env.cfg and the secrets. With `backup_recipient` in env.cfg it is encrypted.
+    /// The file contains every machine's data, env.cfg and the secrets. It is encrypted once a key has been saved at the desk,
+    /// or env.cfg has a `backup_recipient`.
     Backup(crate::back_up::BackupArgs),
     /// Test the bucket in env.cfg, write the recovery file for the off-site copy, and start copying
     ///

@@ -19,7 +19,7 @@ pub(crate) const VERSION: &str = match option_env!("BOOKEND_VERSION") {
     Some(version) => version,
     None => env!("CARGO_PKG_VERSION"),
 };
-/// Days for which an update can be undone. Its backup is not encrypted, and no erasure reaches it.
+/// Days for which an update can be undone. No erasure reaches its backup.
 pub(crate) const ROLLBACK_DAYS: u64 = 14;
 /// The space that a copy of the program leaves for the shop.
 const SPARE_BYTES: u64 = 200_000_000;
@@ -192,9 +192,12 @@ impl KeptProgram {
         self.0.join("backup")
     }
 
+    /// Its backup. If an interruption has left both a plain and an encrypted file, this is the plain one.
     pub(crate) fn backup(&self) -> Option<PathBuf> {
         let files = fs::read_dir(self.backup_directory()).ok()?.flatten().map(|entry| entry.path());
-        files.filter(|path| path.extension().is_some_and(|extension| extension == "bookend")).max()
+        files
+            .filter(|path| path.extension().is_some_and(|extension| extension == "bookend" || extension == "age"))
+            .min()
     }
 
     pub(crate) fn remove_backup(&self) -> Result<(), Fatal> {

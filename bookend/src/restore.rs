@@ -276,8 +276,22 @@ fn with_restore(lines: &str, backup_ms: u64) -> String {
 
 /// Checks a backup that is not encrypted, and returns its header.
 pub(crate) fn check_backup(path: &Path) -> Result<Header, Fatal> {
-    let input = Input::from_backup(path, PrivateKeys::default())?;
-    Ok(input.check(|_, _| true).map_err(|error| input.describe(error))?.header)
+    check_backup_with(path, PrivateKeys::default())
+}
+
+/// Like [`check_backup`], for a backup that these keys may have to decrypt.
+pub(crate) fn check_backup_with(path: &Path, keys: PrivateKeys) -> Result<Header, Fatal> {
+    Ok(summarise(path, keys)?.header)
+}
+
+/// Returns the states of the shop's settings in a backup that is not encrypted.
+pub(crate) fn settings_in_backup(path: &Path) -> Result<Vec<String>, Fatal> {
+    Ok(summarise(path, PrivateKeys::default())?.settings)
+}
+
+fn summarise(path: &Path, keys: PrivateKeys) -> Result<Summary, Fatal> {
+    let input = Input::from_backup(path, keys)?;
+    input.check(|_, _| true).map_err(|error| input.describe(error))
 }
 
 /// Replaces the data of a closed shop with its own backup. Its secrets stay: one may have been replaced for a reason.

@@ -11,6 +11,7 @@ use crate::data_checks::blocking;
 use crate::out::{say, warn};
 use crate::programs::{KeptProgram, Programs, ROLLBACK_DAYS};
 use crate::shop::{Shop, failed, failed_at};
+use crate::update::encryption;
 use crate::{other_version, restore};
 use backup::Header;
 use clap::Args;
@@ -88,6 +89,9 @@ async fn plan(shop: &mut Shop, programs: &Programs, arguments: &RollbackArgs) ->
             )));
         }
     }
+    encryption::decrypt(shop, &previous).map_err(|error| {
+        failed(format!("{error}.\nThe shop has not been rolled back. Run `bookend up` to reopen it"))
+    })?;
     let plan = previous.rollback_plan();
     let json = serde_json::to_vec(&loss.sales()).map_err(failed)?;
     fs::write(&plan, json).and_then(|()| File::open(&plan)?.sync_all()).map_err(failed_at(&plan))?;
@@ -113,7 +117,7 @@ fn check(shop: &Shop, previous: &KeptProgram) -> Result<Header, Fatal> {
             "the earlier version can't read env.cfg. Remove the settings that it does not support".into(),
         ));
     }
-    restore::check_backup(&backup)
+    encryption::check(shop, &backup)
 }
 
 async fn find_loss(shop: &Shop, header: &Header, arguments: &RollbackArgs) -> Result<Loss, Fatal> {

@@ -2,6 +2,7 @@
 //! restore it (decision 22). `decision.rs` chooses the action, and this file carries it out.
 
 mod decision;
+pub(crate) mod encryption;
 mod success;
 
 pub(crate) use decision::UpdateArgs;
@@ -97,7 +98,13 @@ async fn take_over(shop: &mut Shop, programs: &Programs) -> Result<(), Fatal> {
     // The boot script may name a kept program.
     autostart::renew(shop);
     shop.stop_for_restart().await?;
+    skip_backups_of_replicas(shop);
     programs.forget_all()
+}
+
+/// Lets the replicas migrate without backups of their own, because the whole shop has one, or the operator wants none.
+fn skip_backups_of_replicas(shop: &mut Shop) {
+    shop.inherited.insert(replica::NO_MIGRATION_BACKUP.into(), "1".into());
 }
 
 async fn update(shop: &mut Shop, programs: &Programs, makes_backup: bool) -> Result<(), Fatal> {
@@ -111,6 +118,7 @@ async fn update(shop: &mut Shop, programs: &Programs, makes_backup: bool) -> Res
     shop.stop_for_restart().await?;
     programs.commit(&staged)?;
     if programs.previous().is_some() {
+        skip_backups_of_replicas(shop);
         say(format_args!(
             "You can undo this update with `bookend rollback` within {ROLLBACK_DAYS} days of the backup."
         ));
@@ -162,7 +170,8 @@ async fn back_up(shop: &mut Shop, kept: &KeptProgram) -> Result<(), Fatal> {
             warn("Warning: this machine is being updated without a backup.");
             Ok(())
         }
-        result => result.map_err(|_| failed("the backup failed (see the error above)")),
+        Err(_) => Err(failed("the backup failed (see the error above)")),
+        Ok(()) => encryption::encrypt(shop, kept),
     }
 }
 

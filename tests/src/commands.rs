@@ -5,6 +5,9 @@ use std::fs;
 use std::path::Path;
 use std::process::Output;
 
+/// A line of `env.cfg` that encrypts backups, for tests that restore none.
+pub const RECIPIENT: &str = "backup_recipient=age15sq7nxvj7ssv6pzt0w0vjqth5qu8nsdswwl0gtnplnh7g4u8jsgstgzpm6";
+
 /// Returns the stdout and stderr of a command.
 pub fn output_text(output: &Output) -> String {
     format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))

@@ -64,3 +64,14 @@ pub fn next_action(page: &str) -> Option<&str> {
     assert!(buttons.next().is_none(), "two red buttons: {page}");
     label
 }
+
+/// Creates a backup key at the desk, which also begins a backup. Returns the text of the key file.
+pub async fn saves_backup_key(browser: &Customer) -> String {
+    const PAGE: &str = "/desk/settings/backup-key";
+    let page = browser.opens(PAGE).await;
+    let entry = hidden(&page.has_status(200).text, "entry").expect("the page has a key");
+    let file = sends_form(browser, &page, PAGE, &[("entry", &entry), ("do", "download")]).await.text;
+    let code = file.lines().find_map(|line| line.strip_prefix("# Code: ")).expect("the file has a code");
+    sends_form(browser, &page, PAGE, &[("entry", &entry), ("do", "confirm"), ("code", code)]).await.has_status(303);
+    file
+}

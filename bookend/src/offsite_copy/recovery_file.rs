@@ -4,13 +4,14 @@ use crate::env_cfg_edits::with_setting;
 use crate::out::{say, warn};
 use crate::shop::{Shop, failed, failed_at};
 use backup::KeyPair;
+use backup::status::StatusWriter;
 use cluster::{Roster, Secrets, Tier};
 use offsite::job::Target;
 use offsite::{Bucket, RecoveryFile, RecoveryRecord, names};
 use serve::clock;
 use serve::command_line::Fatal;
 use std::fs::{self, File};
-use std::io::Write as _;
+use std::io::{self, Write as _};
 use std::path::Path;
 
 const KEEPS_DELETED_FILES: &str = "The bucket keeps deleted files as old versions. You pay for their storage, and they still \
@@ -35,6 +36,13 @@ impl Shop {
              the file you saved may no longer restore the shop. Keep that file too, and {step}"
         ));
     }
+}
+
+/// Has the desk warn until the file has left this server, with which its key would be lost.
+fn note_unmoved_key(shop: &Shop, path: &Path) -> io::Result<()> {
+    let file = fs::canonicalize(path)?;
+    let on_wait = || say("A backup is running. Waiting for it to finish.");
+    StatusWriter::lock(&shop.paths, on_wait)?.update(|status| status.unmoved_key = Some(file))
 }
 
 /// Runs the command. A shop without `backup_recipient` gets a new key, and that starts the copying.
@@ -90,6 +98,7 @@ pub(crate) async fn write_recovery_file(shop: &Shop, path: &Path) -> Result<(), 
         ));
         return Ok(());
     };
+    note_unmoved_key(shop, path).map_err(failed_at(shop.paths.root()))?;
     let env_cfg = fs::read_to_string(&shop.env_cfg).map_err(failed_at(&shop.env_cfg))?;
     if let Err(error) = shop.write_env_cfg(&with_setting(&env_cfg, "backup_recipient", &keys.public)) {
         return Err(failed(format!(

@@ -9,7 +9,7 @@
 use super::RestoreArgs;
 use super::load::absent_tier;
 use crate::env_cfg::{DEFAULT, with_free_ports};
-use crate::env_cfg_edits::{on_one_machine, with_store, with_unattended_settings, without_keys};
+use crate::env_cfg_edits::{on_one_machine, with_setting, with_store, with_unattended_settings, without_keys};
 use crate::out::warn;
 use crate::shop::Shop;
 use crate::ssh::{Machine, SHOPS, ShopData};
@@ -62,7 +62,7 @@ impl Placement {
             return Self::from_text(
                 shop,
                 files,
-                REHEARSAL.to_owned() + &without_keys(&with_free_ports(REHEARSAL_PORT), &["backup_every"]),
+                REHEARSAL.to_owned() + &with_setting(&with_free_ports(REHEARSAL_PORT), "backup_every", "off"),
             );
         }
         // A package installs the default file, whose comments differ between versions.

@@ -3,10 +3,11 @@
 #![expect(deprecated, reason = "the `age-keygen` of Debian and Ubuntu makes only classic keys")]
 
 use age::secrecy::ExposeSecret as _;
+use age::stream::StreamWriter;
 use age::{Identity, Recipient, pq, x25519};
 use serde::{Deserialize, Serialize};
 use std::fs::File;
-use std::io::Read as _;
+use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
@@ -23,7 +24,7 @@ pub enum KeyError {
     Recipient,
     /// The file with the private key can't be read.
     #[error("{} can't be read: {}", .0.display(), .1)]
-    Unreadable(PathBuf, std::io::Error),
+    Unreadable(PathBuf, io::Error),
     /// The file has something else.
     #[error("{} is not a private key: choose the file made by `age-keygen`, which has an AGE-SECRET-KEY-… line", .0.display())]
     NotAKey(PathBuf),
@@ -40,17 +41,29 @@ impl Recipients {
     /// Parses the public keys, and adds one whose private key is returned. The shop has no other private key, so only that lets
     /// it read its file again to check it. Without any keys, the backup is not encrypted.
     pub fn with_check_key(keys: &[String]) -> Result<(Self, PrivateKeys), KeyError> {
+        let (recipients, check_key) = Self::with_new_key(keys)?;
+        Ok((recipients, PrivateKeys::from_bytes(check_key.as_bytes())))
+    }
+
+    /// Like [`Self::with_check_key`], but returns the text of the private key.
+    pub(crate) fn with_new_key(keys: &[String]) -> Result<(Self, String), KeyError> {
         match keys.first() {
-            None => Ok((Self(Vec::new()), PrivateKeys::default())),
+            None => Ok((Self(Vec::new()), String::new())),
             Some(key) if key.parse::<pq::Recipient>().is_ok() => {
-                let check_key = pq::Identity::generate();
-                Ok((Self::parse(keys, check_key.to_public())?, PrivateKeys(vec![Box::new(check_key)])))
+                let key = pq::Identity::generate();
+                Ok((Self::parse(keys, key.to_public())?, key.to_string().expose_secret().to_owned()))
             }
             Some(_) => {
-                let check_key = x25519::Identity::generate();
-                Ok((Self::parse(keys, check_key.to_public())?, PrivateKeys(vec![Box::new(check_key)])))
+                let key = x25519::Identity::generate();
+                Ok((Self::parse(keys, key.to_public())?, key.to_string().expose_secret().to_owned()))
             }
         }
+    }
+
+    /// Returns a writer that encrypts for these keys, of which there must be one.
+    pub(crate) fn encrypt<W: Write>(&self, output: W) -> io::Result<StreamWriter<W>> {
+        let encryptor = age::Encryptor::with_recipients(self.0.iter().map(AsRef::as_ref));
+        encryptor.map_err(|error| io::Error::other(format!("{error:?}")))?.wrap_output(output)
     }
 
     /// Parses keys of the same kind as `last`. One classic key would take the protection from post-quantum ones.

@@ -8,6 +8,7 @@ mod keys;
 mod manifest;
 mod reader;
 mod record;
+pub mod rollback_file;
 pub mod status;
 mod writer;
 

@@ -9,6 +9,7 @@ use aes_gcm::{Aes256Gcm, KeyInit as _, Nonce};
 use age::{DecryptError, EncryptError, Identity, Recipient};
 use age_core::format::{FileKey, Stanza};
 use journal::Heads;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 use std::collections::{BTreeMap, HashSet};
@@ -43,8 +44,12 @@ impl ManifestKey {
 
     /// Adds a manifest to the file that is encrypted for these recipients.
     pub fn attach(&self, manifest: &Manifest, recipients: &mut Recipients) {
+        self.attach_value(manifest, recipients);
+    }
+
+    pub(crate) fn attach_value(&self, value: &impl Serialize, recipients: &mut Recipients) {
         let Some(recipient) = recipients.0.pop() else { return };
-        let json = serde_json::to_vec(manifest).expect("texts and numbers have a JSON form");
+        let json = serde_json::to_vec(value).expect("texts and numbers have a JSON form");
         let salt = blake3::keyed_hash(&self.salts, &json);
         let sealed = self.cipher(salt.as_bytes()).encrypt(&Nonce::default(), &*json).expect("the text is short");
         recipients.0.push(Box::new(WithManifest { recipient, body: [salt.as_bytes(), &*sealed].concat() }));
@@ -52,6 +57,10 @@ impl ManifestKey {
 
     /// Reads the manifest from the start of a file; `None` if the file is damaged, another shop's, or of version 0.5.0.
     pub fn read(&self, start: &[u8]) -> Option<Manifest> {
+        self.read_value(start)
+    }
+
+    pub(crate) fn read_value<T: DeserializeOwned>(&self, start: &[u8]) -> Option<T> {
         let finder = Finder::default();
         drop(age::Decryptor::new_buffered(start).ok()?.decrypt([&finder as &dyn Identity].into_iter()));
         let body = finder.0.take();

@@ -155,7 +155,7 @@ pub fn is_backup(start: &[u8]) -> bool {
     [AGE_START, GZIP_START, SQLITE_START].iter().any(|signature| start.starts_with(signature))
 }
 
-fn decrypt<'a>(input: Box<dyn BufRead + 'a>, keys: &PrivateKeys) -> Result<impl Read + use<'a>, FileError> {
+pub(crate) fn decrypt<'a>(input: Box<dyn BufRead + 'a>, keys: &PrivateKeys) -> Result<impl Read + use<'a>, FileError> {
     if keys.0.is_empty() {
         return Err(FileError::NeedsKey);
     }

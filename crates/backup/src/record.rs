@@ -1,4 +1,4 @@
-//! The format of a backup: records as lines of JSON, compressed with gzip, and encrypted with age if the shop has a recipient.
+//! The format of a backup: records as lines of JSON, compressed with gzip, and encrypted with age if the owner has saved a key.
 //!
 //! It has the journals and the few rows outside them, but no table that follows from them. So it is the same for SQLite and
 //! PostgreSQL and for any number of replicas, and a migration of tables does not change it.

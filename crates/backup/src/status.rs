@@ -29,6 +29,8 @@ pub struct BackupStatus {
     pub other_folder: Option<UsedFolder>,
     /// The scheduled backups that lack a replica.
     pub incomplete: Vec<BackupFile>,
+    /// The recovery file with the only private key to the backups, as long as it is where `bookend recovery-file` wrote it.
+    pub unmoved_key: Option<PathBuf>,
     /// How far the running backup is, from 0 to 100; `None` if none runs.
     pub percent: Option<u8>,
 }
@@ -66,7 +68,8 @@ impl BackupStatus {
         let status: Self = serde_json::from_slice(&bytes).unwrap_or_default();
         // A backup that was killed has left its progress behind, but not its lock.
         let is_running = || File::open(paths.root().join(LOCK_FILE)).is_ok_and(|lock| lock.try_lock_shared().is_err());
-        Self { percent: status.percent.filter(|_| is_running()), ..status }
+        let unmoved_key = status.unmoved_key.filter(|file| file.exists());
+        Self { percent: status.percent.filter(|_| is_running()), unmoved_key, ..status }
     }
 }
 

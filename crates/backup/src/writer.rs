@@ -25,10 +25,7 @@ impl<W: Write> BackupWriter<W> {
         let output = if recipients.0.is_empty() {
             Output::Plain(output)
         } else {
-            let recipients = recipients.0.iter().map(AsRef::as_ref);
-            let encryptor = age::Encryptor::with_recipients(recipients);
-            let encryptor = encryptor.map_err(|error| io::Error::other(format!("{error:?}")))?;
-            Output::Encrypted(encryptor.wrap_output(output)?)
+            Output::Encrypted(recipients.encrypt(output)?)
         };
         let mut writer = Self(GzEncoder::new(output, COMPRESSION));
         let format = if header.previous.is_some() { INCREMENT_FORMAT } else { FORMAT };

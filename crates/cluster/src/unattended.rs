@@ -53,11 +53,11 @@ const BECH32: &str = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
 pub struct BackupSettings {
     /// The directory of the backups; `None` for [`crate::Paths::backups`].
     pub directory: Option<PathBuf>,
-    every: Option<Duration>,
-    is_off: bool,
+    /// The time between two scheduled backups; `None` if they are switched off.
+    pub interval: Option<Duration>,
     /// How many backups stay in that directory; at least one.
     pub keep: usize,
-    /// The public keys of `age` for which backups are encrypted. Without any, they are not.
+    /// The public keys of `age` for which backups are encrypted. They replace the keys that were saved at the desk.
     pub recipients: Vec<String>,
     /// A shell command that runs after each backup, with the file as `$1`.
     pub command: Option<Confidential>,
@@ -69,20 +69,12 @@ impl Default for BackupSettings {
     fn default() -> Self {
         Self {
             directory: None,
-            every: None,
-            is_off: false,
+            interval: Some(DAY),
             keep: DEFAULT_KEEP,
             recipients: Vec::new(),
             command: None,
             bucket: None,
         }
-    }
-}
-
-impl BackupSettings {
-    /// Returns the time between two scheduled backups; `None` if there are none. A directory alone means daily.
-    pub fn interval(&self) -> Option<Duration> {
-        self.every.or_else(|| self.directory.as_ref().map(|_| DAY)).filter(|_| !self.is_off)
     }
 }
 
@@ -212,8 +204,8 @@ impl UnattendedSettings {
         };
         let url = || is_web_url(value).then(|| Confidential(value.to_owned())).ok_or(Mistake::NotAUrl { key });
         match key {
-            BACKUP_EVERY if value == "off" => self.backups.is_off = true,
-            BACKUP_EVERY => self.backups.every = Some(duration()?),
+            BACKUP_EVERY if value == "off" => self.backups.interval = None,
+            BACKUP_EVERY => self.backups.interval = Some(duration()?),
             BACKUP_KEEP => {
                 let keep = value.parse().ok().filter(|keep| *keep > 0);
                 self.backups.keep = keep.ok_or_else(|| invalid("give the number of backups to keep, at least 1"))?;
@@ -286,16 +278,15 @@ mod tests {
     }
 
     #[test]
-    fn a_directory_or_an_interval_schedules_backups() {
+    fn backups_are_daily_unless_the_file_says_otherwise() {
         for (lines, hours) in [
-            ("", None),
-            ("backup_keep=3", None),
+            ("", Some(24)),
             ("backup_dir=copies", Some(24)),
             ("backup_every=6h", Some(6)),
             ("backup_every='2 days'", Some(48)),
             ("backup_dir=copies\nbackup_every=off", None),
         ] {
-            assert_eq!(parse(lines).expect("valid").backups().interval(), hours.map(Duration::from_hours), "{lines}");
+            assert_eq!(parse(lines).expect("valid").backups().interval, hours.map(Duration::from_hours), "{lines}");
         }
         let roster = parse("backup_dir=copies").expect("valid");
         assert_eq!(roster.backups().directory.as_deref(), Some(Path::new("/shop/copies")));

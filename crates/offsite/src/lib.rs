@@ -12,8 +12,10 @@ pub mod names;
 pub mod records;
 mod recovery;
 mod recovery_record;
+mod saved_keys;
 
 pub use bucket::{Bucket, Depth, Listing, TestReport, Upload};
 pub use failure::{Cause, Failure};
 pub use recovery::{RecoveryFile, parse_moment};
 pub use recovery_record::RecoveryRecord;
+pub use saved_keys::saved_keys;

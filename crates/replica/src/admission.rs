@@ -121,9 +121,8 @@ impl Objection {
             }
             Self::OtherSecrets => format!(
                 "the data in {place} needs secrets that are not in {}. Without them, customers can't sign in and \
-                 addresses can't be read. Copy cluster.id, cluster.token and all other .token files (names.token, if \
-                 the shop has one) to that directory from a backup or another of the shop's machines, replacing the \
-                 existing files. If they are lost for good, see `bookend secrets accept --help`",
+                 addresses can't be read. Move any .token files out of that directory. Copy cluster.id, cluster.token and \
+                 all other .token files there from a backup or another of the shop's machines. If they are lost for good, see `bookend secrets accept --help`",
                 place.paths.secrets().display()
             ),
         })
@@ -170,6 +169,7 @@ impl Kind {
         let own = fingerprint(&config.secrets.names);
         let data = place.open()?;
         data.with(sql::reject_asynchronous_standby)?;
+        place.expire_migration_backups();
         let standing = data.with(|data| Standing::read(self, data, Some(&config.secrets.names)))?;
         if let Some(objection) = standing.objection(Some(&own)) {
             return Err(objection.at(&place));

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 const COPY: &str = "vacuum into ?1";
 const INTEGRITY: &str = "pragma integrity_check(1)";
-const VERSION: &str = "pragma user_version";
+pub(crate) const VERSION: &str = "pragma user_version";
 const HAS_TABLE: &str = "select exists (select 1 from sqlite_schema where type = 'table' and name = ?1) as there";
 /// Time between two progress messages.
 const REPORT_INTERVAL: Duration = Duration::from_secs(2);

@@ -99,7 +99,7 @@ impl DataPlace {
     }
 
     /// Opens the data for changes. Creates or migrates the tables if necessary.
-    pub(crate) fn open(&self) -> Result<OpenData, OpenError> {
+    pub(crate) fn open(&self) -> Result<OpenData, Fatal> {
         if let Some((address, tables)) = self.store.as_ref().zip(self.kind.shared) {
             drop(Shared::open(address, tables)?);
             return Ok(OpenData {
@@ -108,6 +108,7 @@ impl DataPlace {
                 _lock: None,
             });
         }
+        self.back_up_before_migration()?;
         let Database { writer, lock, .. } = self.kind.open(&self.directory())?;
         Ok(OpenData { connection: Reader::File(writer), location: self.to_string(), _lock: Some(lock) })
     }

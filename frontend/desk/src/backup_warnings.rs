@@ -10,5 +10,8 @@ pub fn warnings(texts: Texts, zone: &Zone, backups: &BackupOverview) -> Vec<Stri
     let words = texts.desk_backups();
     let incomplete = backups.last.as_ref().filter(|last| !last.missing.is_empty());
     let incomplete = incomplete.map(|last| words.last_lacks(last.missing.join(", ")));
-    incomplete.into_iter().chain(backups.old_copy_ms.map(|at_ms| words.old_copy(texts.day(zone.day(at_ms))))).collect()
+    let lacks_key = (backups.has_command && !backups.encrypts).then(|| words.copy_needs_key().to_owned());
+    let old_copy = backups.old_copy_ms.map(|at_ms| words.old_copy(texts.day(zone.day(at_ms))));
+    let unmoved_key = backups.unmoved_key.as_ref().map(|file| words.unmoved_key(file.display().to_string()));
+    [lacks_key, unmoved_key, incomplete, old_copy].into_iter().flatten().collect()
 }

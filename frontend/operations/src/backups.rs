@@ -25,7 +25,10 @@ use domain::Problem;
 use futures::future::join_all;
 use http::BackupRequest;
 use serve::{clock, task};
+use settings::Setting;
+use shop::Shop;
 use state::{DiskState, State};
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::sync::Notify;
@@ -57,7 +60,7 @@ pub enum BackupFault {
 /// The backups on all machines, and their settings.
 #[derive(Clone, Debug)]
 pub struct BackupOverview {
-    /// The backups that can be downloaded, newest first.
+    /// The backups, newest first. Only the encrypted ones can be downloaded.
     pub files: Vec<BackupFile>,
     /// Whether the directories of all machines could be read.
     pub is_list_complete: bool,
@@ -81,11 +84,14 @@ pub struct BackupOverview {
     pub copied_ms: Option<u64>,
     /// The time of the newest backup that has left the shop's disk, if that is over 30 days old.
     pub old_copy_ms: Option<u64>,
+    /// The recovery file, if it is still on the server where it was made.
+    pub unmoved_key: Option<PathBuf>,
 }
 
 pub struct Backups {
     config: Config,
     frontends: Frontends,
+    shop: Arc<Shop>,
     started: Instant,
     state: Mutex<State>,
     /// The reading of the disk that is under way. There is only one, so that a hanging network disk occupies one thread.
@@ -96,11 +102,12 @@ pub struct Backups {
 
 impl Backups {
     /// Creates the state of the backups.
-    pub fn new(config: Config, frontends: Frontends) -> Self {
+    pub fn new(config: Config, frontends: Frontends, shop: Arc<Shop>) -> Self {
         Self {
             state: Mutex::new(State::new(config.name().clone())),
             config,
             frontends,
+            shop,
             started: Instant::now(),
             reading: tokio::sync::Mutex::default(),
             requests: Notify::new(),
@@ -120,6 +127,11 @@ impl Backups {
     /// Returns what was last read of the backups, without waiting.
     pub fn known_overview(&self) -> BackupOverview {
         self.state().overview(&self.settings(), clock::now_ms())
+    }
+
+    /// Whether `env.cfg` has a `backup_recipient`, so that no key can be made at the desk.
+    pub fn has_operators_key(&self) -> bool {
+        self.config.roster().is_some_and(|roster| !roster.backups().recipients.is_empty())
     }
 
     /// Notes that the backup with this name was downloaded.
@@ -216,8 +228,18 @@ impl Backups {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// Returns the settings of `env.cfg`, with all keys that encrypt backups. Without that file, no backup can be made.
     fn settings(&self) -> BackupSettings {
-        self.config.roster().map_or_default(|roster| roster.backups().clone())
+        let Some(roster) = self.config.roster() else {
+            return BackupSettings { interval: None, ..BackupSettings::default() };
+        };
+        let desk = self.shop.settings.current();
+        let recipients = offsite::saved_keys(
+            &roster.backups().recipients,
+            desk.text(Setting::BackupKey),
+            desk.text(Setting::Offsite),
+        );
+        BackupSettings { recipients, ..roster.backups().clone() }
     }
 
     fn directory(&self) -> BackupDirectory {

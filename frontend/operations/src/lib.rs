@@ -50,7 +50,7 @@ impl Operations {
         readiness: Readiness,
     ) -> Self {
         let frontends = Frontends::watch(config.clone(), caller, frontends);
-        let backups = Arc::new(Backups::new(config.clone(), frontends.clone()));
+        let backups = Arc::new(Backups::new(config.clone(), frontends.clone(), Arc::clone(&shop)));
         let covers = CoverFetcher { config: config.clone(), catalogs: Arc::clone(&clients.catalogs) };
         let offsite =
             Arc::new(OffsiteCopy::new(config.clone(), frontends.clone(), Arc::clone(&shop), Arc::clone(&backups)));

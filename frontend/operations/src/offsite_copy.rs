@@ -114,8 +114,7 @@ impl OffsiteCopy {
     /// Whether administrators may choose a bucket and get a key for it. With `backup_recipient`, the operator has decided that
     /// they can't read the shop's secrets.
     pub fn is_open_to_desk(&self) -> bool {
-        let has_operators_key = self.config.roster().is_some_and(|roster| !roster.backups().recipients.is_empty());
-        !has_operators_key && matches!(self.setup(), Setup::None | Setup::Desk(_))
+        !self.backups.has_operators_key() && matches!(self.setup(), Setup::None | Setup::Desk(_))
     }
 
     /// Returns how the copying goes; `None` if nothing is copied.

@@ -58,7 +58,7 @@ pub use orders::{EVERYONE, WITH_TOKEN};
 pub use recipient::{Recipient, RecipientError};
 pub use section::SettingsSection;
 pub use setting::Setting;
-pub use settings_store::{SETTINGS_KEY, SaveError, SettingsStore, stored_offsite_setting};
+pub use settings_store::{SETTINGS_KEY, SaveError, SettingsStore, stored_backup_key, stored_offsite_setting};
 
 /// The value of [`Setting::TaxMode`] for prices that include tax, which is the default.
 pub const TAX_INCLUDED: &str = "included";

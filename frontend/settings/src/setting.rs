@@ -217,6 +217,8 @@ settings! {
     PublicStatus: "public_status", Line, desk_appearance.public_status;
     /// The bucket of the off-site copy with its key, and the public key for its files, as JSON. It is stored encrypted.
     Offsite: "offsite", Internal(TABLE), desk_offsite.title;
+    /// The public key for backups whose private key was saved at the desk.
+    BackupKey: "backup_key", Internal(LINE), desk_backups.key;
     /// The token with which the shop reads Square's sales. It is stored encrypted, and no page shows it.
     SquareToken: "square_token", Internal(LINE), desk_square.token;
     /// What the owner has skipped, confirmed or hidden in the checklist of a new shop.

@@ -293,3 +293,8 @@ impl SettingsStore {
 pub fn stored_offsite_setting(states: &[String], secret: &str) -> Option<String> {
     record::texts(&Contents::from_states(states), &SettingsCipher::new(secret)).remove(&Setting::Offsite)
 }
+
+/// Like [`stored_offsite_setting`], for [`Setting::BackupKey`].
+pub fn stored_backup_key(states: &[String], secret: &str) -> Option<String> {
+    record::texts(&Contents::from_states(states), &SettingsCipher::new(secret)).remove(&Setting::BackupKey)
+}

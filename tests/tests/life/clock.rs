@@ -126,8 +126,10 @@ async fn an_order_keeps_its_customer_for_the_weeks_that_were_set_when_it_was_pla
 
 #[tokio::test]
 async fn the_desk_warns_of_an_incomplete_backup_and_of_an_old_download() {
+    let settings = format!("backup_every=off\n{}\n", tests::commands::RECIPIENT);
     let clock = ShiftedClock::new(0).expect("a clock");
-    let mut service = Service::start_with(Cluster::builder().orders(2).in_files().clock(&clock)).await;
+    let mut service =
+        Service::start_with(Cluster::builder().orders(2).in_files().env_cfg(&settings).clock(&clock)).await;
     service.shop.kill("orderB").await;
     service.shop.wipe("orderB");
     let download = async |service: &Service| {

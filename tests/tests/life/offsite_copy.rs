@@ -161,9 +161,9 @@ async fn a_shop_is_set_up_at_the_desk_and_restored_from_its_recovery_file_with_m
     // Both commands find the desk's bucket while no frontend runs.
     go_back_to(shop, &snapshot);
     assert_has(&objection(shop, &["up"]).await, &["has lost changes"]);
-    assert_has(&restore(shop, &[&backup]).await, &["Orders: 0.", "an off-site copy, with orders"]);
     let file = beside(shop, "recovery.txt");
     fs::write(&file, recovery).expect("written");
+    assert_has(&restore(shop, &[&backup, "--identity", &file]).await, &["Orders: 0.", "an off-site copy, with"]);
     assert_has(&restore(shop, &[&file]).await, &["Copies in stock: 38. Orders: 1."]);
     shop.opens().await;
     paying.service.desk = at_desk(&paying.service.shop, "Ann").await;

@@ -6,7 +6,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use tests::commands::{back_up, beside, lose_data, output_text, restore, succeeds};
+use tests::commands::{RECIPIENT, back_up, beside, lose_data, output_text, restore, succeeds};
 use tests::{Bought, Cluster, Crowd, Ports, new_list, seed};
 
 pub(super) fn add_to_env_cfg(shop: &Cluster, lines: &str) {
@@ -129,6 +129,7 @@ async fn a_backup_by_the_settings_deletes_old_ones_and_reports_a_failed_copy() {
     let shop = Cluster::builder().carts(0).in_files().stock(seed::books(stock(5))).start().await;
     shop.closes().await;
     add_to_env_cfg(&shop, "backup_dir=it's $here\nbackup_keep=2\nbackup_command='cp \"$1\" elsewhere/'\n");
+    add_to_env_cfg(&shop, RECIPIENT);
     let failed = shop.bookend(&["backup"]).await;
     assert!(failed.status.code() == Some(1) && output_text(&failed).contains("backup_command failed"), "{failed:?}");
     fs::create_dir(beside(&shop, "elsewhere")).expect("created");

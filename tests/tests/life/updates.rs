@@ -5,8 +5,9 @@ use crate::shop_backups::{add_to_env_cfg, names_in};
 use crate::{buys, buys_the_rest, passes_its_checks, stock};
 use std::fs::{self, File};
 use std::time::{Duration, SystemTime};
+use tests::commands::{RECIPIENT, beside, done};
 use tests::counter::wait_for_stock;
-use tests::desk::at_desk;
+use tests::desk::{at_desk, saves_backup_key};
 use tests::gift_cards::GiftCard;
 use tests::service::Service;
 use tests::special_orders::{LEDGER, ORDERABLE_STOCK, import, number_in, orders_for};
@@ -159,19 +160,16 @@ async fn no_other_version_opens_the_data_without_a_backup() {
 }
 
 #[tokio::test]
-async fn the_backup_of_an_update_is_unencrypted_private_and_expires() {
+async fn the_backup_of_an_update_is_encrypted_and_expires() {
     let shop = small_shop().await;
-    let recipient = "age15sq7nxvj7ssv6pzt0w0vjqth5qu8nsdswwl0gtnplnh7g4u8jsgstgzpm6";
-    add_to_env_cfg(
-        &shop,
-        &format!("backup_every=off\nbackup_dir=usb\nbackup_command=false\nbackup_recipient={recipient}\n"),
-    );
+    add_to_env_cfg(&shop, &format!("backup_every=off\nbackup_dir=usb\nbackup_command=false\n{RECIPIENT}\n"));
     let mut bookend = Installation::new(&shop);
     bookend.run("up", 0).await;
     bookend.install_next_version();
     bookend.run("up", 0).await;
     assert!(!shop.paths().root().with_file_name("usb").exists());
     let backup = names_in(&shop.paths().root().join("program/1/backup")).remove(0);
+    assert!(fs::read(&backup).expect("read").starts_with(b"age-encryption.org/"));
     for (days, status) in [(13, 1), (15, 2)] {
         File::open(&backup)
             .and_then(|file| file.set_modified(SystemTime::now() - Duration::from_hours(24 * days)))
@@ -180,4 +178,51 @@ async fn the_backup_of_an_update_is_unencrypted_private_and_expires() {
         bookend.run("rollback", status).await;
     }
     assert!(!backup.exists());
+}
+
+#[tokio::test]
+async fn a_rollback_needs_no_key_for_an_encrypted_backup() {
+    let shop = Cluster::builder().in_files().stock(seed::books(stock(10))).start().await;
+    let key = beside(&shop, "key.txt");
+    fs::write(&key, saves_backup_key(&at_desk(&shop, "Ann").await).await).expect("written");
+    let bought = buys(&shop, "orderA", 1).await;
+    shop.closes().await;
+    let mut bookend = Installation::new(&shop);
+    bookend.run("up", 0).await;
+    bookend.install_next_version();
+    bookend.run("up", 0).await;
+
+    let [backup] = &names_in(&shop.paths().root().join("program/1/backup"))[..] else { panic!("not one file") };
+    let check = format!("restore --check {}", backup.display());
+    assert_has(&bookend.run(&check, 1).await, &["is encrypted"]);
+    bookend.run(&format!("{check} --identity {key}"), 0).await;
+    bookend.run("rollback --yes", 0).await;
+    assert!(!bookend.is_used_by("frontend").await && !backup.exists());
+    shop.assert_only_orders(&bought).await;
+}
+
+#[tokio::test]
+async fn a_replica_that_starts_alone_backs_up_before_it_migrates() {
+    let shop = Cluster::replicated().archive(concat!(env!("CARGO_MANIFEST_DIR"), "/data/2260fd5.tar.gz")).bare();
+    let version = |file: &std::path::Path| -> u32 {
+        let data = rusqlite::Connection::open(file).expect("opened");
+        data.query_row("pragma user_version", (), |row| row.get(0)).expect("read")
+    };
+    let replicas = [("catalog", "catalogA"), ("order", "orderA"), ("cart", "cartA")];
+    let versions = replicas.map(|(tier, name)| (name, version(&shop.data_of(name).join(format!("{tier}.db")))));
+    let backups =
+        versions.map(|(name, version)| shop.paths().root().join(format!("before-update/{name}-{version}.db")));
+    shop.opens().await;
+    shop.closes().await;
+    assert!(backups.iter().all(|backup| backup.exists()));
+    assert_eq!(backups.each_ref().map(|backup| version(backup)), versions.map(|(_, version)| version));
+    let [catalog, order, cart] = &backups;
+    done(&shop, "order", &["restore", "--name", "orderA", "--replace", &order.to_string_lossy()]).await;
+
+    let long_ago = SystemTime::now() - Duration::from_hours(24 * 15);
+    File::open(cart).and_then(|file| file.set_modified(long_ago)).expect("written");
+    shop.opens().await;
+    let is_gone = async || (!cart.exists()).then_some(()).ok_or_else(String::new);
+    tests::wait_until(Duration::from_secs(10), "the old backup is deleted", is_gone).await;
+    assert!(catalog.exists());
 }

@@ -246,7 +246,7 @@ async fn a_failed_and_an_overdue_backup_are_announced_once() {
 
     let lock = File::create(service.shop.paths().root().join("backup.lock")).expect("a file");
     lock.lock().expect("no backup runs");
-    owner.configure("backup_every=2s\nbackup_command=false");
+    owner.configure(&format!("backup_every=2s\nbackup_command=false\n{}", tests::commands::RECIPIENT));
     assert_has(&owner.reads("Backup overdue").await, &["The first backup is overdue.", "bookend backup\n"]);
 
     drop(lock);
@@ -254,7 +254,7 @@ async fn a_failed_and_an_overdue_backup_are_announced_once() {
     assert_has(&mail, &["the command that copies it to another location failed", "Cause: ", "/desk/settings/backups"]);
     owner.sees(&["Backup failed"]).await;
 
-    owner.configure("backup_every=2s\nbackup_command=true");
+    owner.configure(&format!("backup_every=2s\nbackup_command=true\n{}", tests::commands::RECIPIENT));
     owner.was_told_once("backup_overdue", "Backup overdue").await;
     owner.was_told_once("backup_failed", "Backup failed").await;
 }

@@ -5,7 +5,8 @@ use reqwest::header::{ACCEPT_ENCODING, COOKIE};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use tests::desk::{at_desk, sends_from, signs_in_as};
+use tests::commands::{RECIPIENT, beside, output_text, succeeds};
+use tests::desk::{at_desk, saves_backup_key, sends_form, sends_from, signs_in_as};
 use tests::service::until_status;
 use tests::{Answer, Builder, Cluster, Customer, assert_has, assert_lacks, hidden, wait_until};
 
@@ -21,21 +22,25 @@ fn folder(shop: &Cluster) -> &Path {
     shop.paths().root().parent().expect("the folder of the shop")
 }
 
-/// Replaces the settings of backups in `env.cfg`.
+/// Replaces the settings of backups in `env.cfg`, and has them encrypted.
 fn configure(shop: &Cluster, lines: &[&str]) {
     let path = folder(shop).join("env.cfg");
     let text = fs::read_to_string(&path).expect("env.cfg can be read");
-    let all: Vec<&str> =
-        text.lines().filter(|line| !line.starts_with("backup_")).chain(lines.iter().copied()).collect();
+    let all: Vec<&str> = text
+        .lines()
+        .filter(|line| !line.starts_with("backup_"))
+        .chain([RECIPIENT])
+        .chain(lines.iter().copied())
+        .collect();
     let draft = path.with_extension("new");
     fs::write(&draft, all.join("\n")).expect("env.cfg can be written");
     fs::rename(draft, path).expect("env.cfg can be replaced");
 }
 
-/// Returns the names of the backups in a directory, newest first.
+/// Returns the names of the encrypted backups in a directory, newest first.
 fn backups_in(directory: &Path) -> Vec<String> {
     let paths = fs::read_dir(directory).into_iter().flatten().map(|entry| entry.expect("a file").path());
-    let paths = paths.filter(|path| path.extension().is_some_and(|extension| extension == "bookend"));
+    let paths = paths.filter(|path| path.extension().is_some_and(|extension| extension == "age"));
     let mut names: Vec<String> = paths.filter_map(|path| Some(path.file_name()?.to_str()?.to_owned())).collect();
     names.sort_by(|one, other| other.cmp(one));
     names
@@ -80,10 +85,62 @@ async fn move_second_frontend(shop: &Cluster) -> PathBuf {
 }
 
 #[tokio::test]
+async fn backups_are_daily_without_a_setting() {
+    let shop = shop_with_few_books().start().await;
+    at_desk(&shop, "Ann").await.opens(PAGE).await.has_text(&["Schedule Every day", "Next backup"]);
+}
+
+#[tokio::test]
+async fn a_backup_is_downloaded_only_with_a_saved_key() {
+    const KEY_PAGE: &str = "/desk/settings/backup-key";
+    let shop = shop_with_few_books().start().await;
+    let desk = at_desk(&shop, "Ann").await;
+    back_up(&desk).await;
+    let page = desk.wait_for_text(&format!("{PAGE}?started=yes"), &["is ready."]).await;
+    let plain = fs::read_dir(shop.paths().backups()).expect("a folder").flatten().next().expect("a backup").file_name();
+    desk.get(&format!("{PAGE}/{}", plain.display())).await.has_status(303);
+    assert_eq!(downloads(&page), [""; 0]);
+
+    let page = desk.opens(KEY_PAGE).await;
+    let entry = hidden(&page.text, "entry").expect("a key");
+    sends_form(&desk, &page, KEY_PAGE, &[("entry", &entry), ("do", "confirm"), ("code", "")]).await.has_status(422);
+    desk.opens(PAGE).await.has_text(&["File encryption Off", "Create a backup key"]);
+
+    let key = beside(&shop, "key.txt");
+    fs::write(&key, saves_backup_key(&desk).await).expect("written");
+    let name = downloads(&desk.wait_for_text(PAGE, &["File encryption On", "Download :"]).await).remove(0);
+    let cookie = format!("bookend-desk={}", desk.cookie("bookend-desk").expect("a session"));
+    let response = desk.request(Method::GET, &format!("{PAGE}/{name}")).header(COOKIE, cookie).send().await;
+    let file = beside(&shop, &name);
+    fs::write(&file, response.expect("sent").bytes().await.expect("the whole file")).expect("written");
+    assert_has(&output_text(&shop.bookend(&["restore", "--check", &file]).await), &["is encrypted"]);
+    assert_has(&succeeds(&shop, &["restore", "--check", &file, "--identity", &key]).await, &["is intact"]);
+    desk.get(&format!("{PAGE}/{}", plain.display())).await.has_status(303);
+}
+
+#[tokio::test]
+async fn the_backup_command_waits_for_a_saved_key() {
+    let shop = shop_with_few_books().env_cfg("backup_command='cp \"$1\" far-away/'\n").start().await;
+    let copies = folder(&shop).join("far-away");
+    fs::create_dir(&copies).expect("the directory can be made");
+    let count_files = |directory: &Path| fs::read_dir(directory).expect("a folder").count();
+    let output = output_text(&shop.bookend(&["backup"]).await);
+    assert_eq!([count_files(&shop.paths().backups()), count_files(&copies)], [1, 0]);
+    assert_has(&output, &["Create a backup key"]);
+    let desk = at_desk(&shop, "Ann").await;
+    desk.wait_for_text("/desk/today", &["Create a backup key, and copying starts again."]).await;
+
+    saves_backup_key(&desk).await;
+    let page = desk.wait_for_text(PAGE, &["Last sent on", "Back up now"]).await;
+    assert_lacks(&page.text, &["id=\"fault\"", "copying starts again"]);
+    assert_eq!([backups_in(&copies).len(), count_files(&copies)], [1, 1]);
+}
+
+#[tokio::test]
 async fn two_frontends_make_one_series_and_keep_the_newest() {
     let shop = shop_with_few_books().frontends(2).start().await;
     let desk = at_desk(&shop, "Ann").await.at(shop.url("frontendB"));
-    desk.wait_for_text(PAGE, &["Last backup None yet", "add the line backup_every=1d to"]).await;
+    desk.wait_for_text(PAGE, &["Last backup None yet", "Schedule Every day"]).await;
     assert!(is_step_open(&desk).await);
 
     let copies = folder(&shop).join("far-away");
@@ -116,13 +173,14 @@ async fn only_administrators_download_a_backup_at_any_frontend() {
     let other_data = move_second_frontend(&shop).await;
     let desk = at_desk(&shop, "Ann").await;
     let other_desk = desk.at(shop.url("frontendB"));
+    configure(&shop, &[]);
 
     // A name has the time in seconds, so the log shows better than the files that the form counts once.
     let page = other_desk.opens(PAGE).await;
     let form = ["token", "key"].map(|name| (name, hidden(&page.text, name).expect("a field of the form")));
     for browser in [&desk, &other_desk] {
         let answer = browser.send(browser.request(Method::POST, PAGE).form(&form)).await;
-        let words = ["is ready.", "Not encrypted", "contains your whole shop, including its secret keys"];
+        let words = ["is ready.", "Encrypted"];
         browser.wait_for_text(answer.has_status(303).header("location"), &words).await;
     }
     assert_eq!(shop.log_of("frontend").matches("backup finished").count(), 1);
@@ -131,7 +189,7 @@ async fn only_administrators_download_a_backup_at_any_frontend() {
     assert_eq!(backups_in(&other_data.join("backups")), [""; 0]);
 
     // This one is sent in several parts.
-    let large = format!("{}2020-01-01-000000Z.bookend", &made[.."shop-00000000-".len()]);
+    let large = format!("{}2020-01-01-000000Z.bookend.age", &made[.."shop-00000000-".len()]);
     let content: Vec<u8> = (0..700_000_u32).flat_map(u32::to_le_bytes).collect();
     fs::write(directory.join(&large), content).expect("the file can be written");
     assert_eq!(downloads(&other_desk.opens(PAGE).await), [made.as_str(), large.as_str()]);

@@ -53,6 +53,10 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
         page_at("/desk/settings/checklist").read(checklist::show).post(checklist::mark).example("token=x&set=logo"),
         page_at("/desk/settings/test-mail").read(test_mail::show).post(test_mail::send).example("token=x&to=ann"),
         page_at("/desk/settings/backups").read(backups::show).post(backups::start).example("token=x&key=k"),
+        page_at("/desk/settings/backup-key")
+            .read(backups::key::show)
+            .post(backups::key::change)
+            .example("token=x&code=123456"),
         page_at("/desk/settings/offsite").read(offsite::show).post(offsite::change).example("token=x&bucket=books"),
         page_at("/desk/settings/backups/events").get(backups::events),
         // No HEAD: a download is recorded.

@@ -1,6 +1,7 @@
 //! `/desk/settings/backups`: the state of the backups, a backup now, and downloads. A file has all secrets of the shop, so all of
 //! this is for administrators.
 
+pub(crate) mod key;
 mod picture;
 
 use super::offsite::OffsiteSection;
@@ -91,10 +92,15 @@ pub(crate) async fn events(AdministratorEvents(desk): AdministratorEvents) -> Pa
 }
 
 pub(crate) async fn download(Administrator(desk): Administrator, name: Path<String>) -> PageResult {
-    let download = desk.operations().backups.download(&name).await.map_err(|problem| match problem.status {
-        404 => way_back(Problem { detail: desk.texts.desk_backups().gone().to_owned(), ..problem }),
-        _ => way_back(problem),
-    })?;
+    let download = match desk.operations().backups.download(&name).await {
+        Ok(download) => download,
+        // The page says how to get an encrypted backup.
+        Err(Problem { status: 403, .. }) => return Ok(see_other(PATH)),
+        Err(problem @ Problem { status: 404, .. }) => {
+            return Err(way_back(Problem { detail: desk.texts.desk_backups().gone().to_owned(), ..problem }));
+        }
+        Err(problem) => return Err(way_back(problem)),
+    };
     let file = download.file.clone();
     tracing::info!(who = %desk.who(), file = file.name, bytes = file.bytes, "a backup is being downloaded");
     desk.shop.changes.record(desk.who(), Note::BackupDownloaded(file.name.clone())).await;

@@ -263,7 +263,7 @@ async fn stop(desk: &Desk) -> HttpResponse {
 }
 
 /// Saves the setting, and returns whether it has changed.
-async fn save(desk: &Desk, form: &SettingsForm) -> Result<bool, String> {
+pub(super) async fn save(desk: &Desk, form: &SettingsForm) -> Result<bool, String> {
     match desk.shop.settings.save(form, &desk.shop.currency, desk.texts).await {
         Ok(draft) => {
             desk.shop.changes.record_settings(desk.who(), &draft).await;

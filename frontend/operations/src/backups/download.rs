@@ -80,8 +80,16 @@ impl Backups {
     /// Finds the backup with this name at any frontend. The name may come from a request.
     ///
     /// # Errors
-    /// 404 if no frontend that is up has it, and 500 if it can't be opened.
+    /// 404 if no frontend that is up has it, 403 if it is not encrypted, and 500 if it can't be opened.
     pub async fn download(&self, name: &str) -> Result<Download, Problem> {
+        let download = self.find(name).await?;
+        if download.file.is_encrypted {
+            return Ok(download);
+        }
+        Err(Problem::definite(403, ProblemKind::NoSuchPage, "A backup that is not encrypted stays on the server."))
+    }
+
+    async fn find(&self, name: &str) -> Result<Download, Problem> {
         if let Some(download) = self.open(name).await? {
             return Ok(download);
         }

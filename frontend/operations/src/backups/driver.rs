@@ -24,7 +24,7 @@ impl Backups {
             first_since = self.frontends.is_first().then(|| first_since.unwrap_or_else(Instant::now));
             self.refresh().await;
             let settings = self.settings();
-            let delay = settings.interval().map(|interval| Schedule::new(interval).takeover_delay());
+            let delay = settings.interval.map(|interval| Schedule::new(interval).takeover_delay());
             let in_charge = first_since.zip(delay).is_some_and(|(since, delay)| since.elapsed() >= delay);
             if let Some(job) = self.change(|state| state.begin_job(&settings, clock::now_ms(), in_charge)) {
                 self.run(job).await;
@@ -60,7 +60,7 @@ impl Backups {
 
     /// Follows the running job, and returns a reason to stop it if it makes no progress.
     async fn until_stalled(&self) -> String {
-        let limit = stall_limit(self.settings().interval());
+        let limit = stall_limit(self.settings().interval);
         let mut percent = None;
         let mut since = Instant::now();
         while since.elapsed() < limit {

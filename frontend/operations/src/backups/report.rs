@@ -7,6 +7,7 @@ use domain::{DAY_MS, MINUTE_MS};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 
 /// How far the clock of another machine may be ahead. A later time is from a wrong clock, and must not put off backups.
 const CLOCK_TOLERANCE_MS: u64 = 5 * MINUTE_MS;
@@ -32,6 +33,8 @@ pub(super) struct Report {
     pub(super) other_disk_ms: Option<u64>,
     /// The time of the newest backup that was downloaded.
     pub(super) downloaded_ms: Option<u64>,
+    /// The recovery file that is still on its machine.
+    pub(super) unmoved_key: Option<PathBuf>,
     /// The progress of a running backup.
     pub(super) percent: Option<u8>,
     pub(super) uptime_ms: u64,

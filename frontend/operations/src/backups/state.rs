@@ -102,6 +102,7 @@ impl State {
             copied_ms: status.copied_ms,
             other_disk_ms: status.other_disk_ms,
             downloaded_ms: self.downloaded_ms,
+            unmoved_key: status.unmoved_key.clone(),
             percent: status.percent.or((self.activity != Activity::Idle).then_some(0)),
             uptime_ms,
             due_for_ms: 0,
@@ -123,17 +124,17 @@ impl State {
 
     fn due_ms(&self, settings: &BackupSettings, now_ms: u64) -> Option<u64> {
         let reports = self.reports(now_ms);
-        Some(Schedule::new(settings.interval()?).due_ms(reports.last_scheduled_ms(), reports.opened_ms()))
+        Some(Schedule::new(settings.interval?).due_ms(reports.last_scheduled_ms(), reports.opened_ms()))
     }
 
     /// Returns the next attempt of the schedule; `None` without a schedule.
     pub(super) fn next_attempt(&self, settings: &BackupSettings, now_ms: u64) -> Option<Attempt> {
         let failure = self.reports(now_ms).failure(settings.command.is_some()).map(|(_, failure)| failure);
-        Some(Schedule::new(settings.interval()?).next_attempt(self.due_ms(settings, now_ms)?, failure, now_ms))
+        Some(Schedule::new(settings.interval?).next_attempt(self.due_ms(settings, now_ms)?, failure, now_ms))
     }
 
     fn is_overdue(&self, settings: &BackupSettings, now_ms: u64) -> bool {
-        let schedule = settings.interval().map(Schedule::new);
+        let schedule = settings.interval.map(Schedule::new);
         self.due_since.is_some() && schedule.is_some_and(|own| own.is_overdue(self.reports(now_ms).due_for_ms()))
     }
 
@@ -156,13 +157,14 @@ impl State {
             last: reports.last().cloned(),
             percent: reports.percent(),
             fault: self.fault(settings, now_ms),
-            interval: settings.interval(),
+            interval: settings.interval,
             next_ms: self.next_attempt(settings, now_ms).map(|attempt| attempt.at_ms),
             keep: settings.keep,
             encrypts: !settings.recipients.is_empty(),
             has_command: settings.command.is_some(),
             copied_ms: reports.copied_ms(),
             old_copy_ms: reports.old_copy_ms(),
+            unmoved_key: self.reports.values().find_map(|report| report.unmoved_key.clone()),
         }
     }
 
@@ -229,9 +231,7 @@ mod tests {
     use domain::{DAY_MS, HOUR_MS, MINUTE_MS};
 
     fn daily() -> BackupSettings {
-        let mut settings = BackupSettings::default();
-        settings.directory = Some("backups".into());
-        settings
+        BackupSettings::default()
     }
 
     fn disk(times: &[u64]) -> DiskState {
@@ -298,7 +298,7 @@ mod tests {
 
     #[test]
     fn a_request_counts_once_and_not_while_a_backup_runs() {
-        let settings = BackupSettings::default();
+        let settings = BackupSettings { interval: None, ..daily() };
         let mut state = frontend("frontend", &[], DAY_MS);
         state.request("first", DAY_MS);
         assert_eq!(state.begin_job(&settings, DAY_MS, false), Some(Job::Backup));

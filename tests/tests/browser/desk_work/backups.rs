@@ -15,7 +15,8 @@ async fn the_page_follows_a_backup_to_its_end_with_chromium() {
     let release = folder.join("release");
     let command = format!("backup_command='until test -e {}; do sleep 0.1; done; false'\n", release.display());
     let settings = fs::read_to_string(folder.join("env.cfg")).expect("env.cfg can be read");
-    fs::write(folder.join("env.cfg"), settings + &command).expect("env.cfg can be written");
+    fs::write(folder.join("env.cfg"), settings + &command + tests::commands::RECIPIENT)
+        .expect("env.cfg can be written");
     shop.opens().await;
 
     let browser = driver.browser().await;

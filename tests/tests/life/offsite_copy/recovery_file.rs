@@ -56,3 +56,17 @@ async fn changed_settings_ask_for_a_new_recovery_file_until_it_is_made_with_mini
     fs::write(&env_cfg, fs::read_to_string(&env_cfg).expect("read").replace(SECRET, "another")).expect("written");
     wait_for_warning(&service, true).await;
 }
+
+#[tokio::test]
+async fn the_desk_warns_until_the_recovery_file_has_left_the_server_with_minio() {
+    let minio = Minio::start().await.expect("it starts");
+    let shop = Cluster::builder().in_files().start().await;
+    add_to_env_cfg(&shop, &(minio.settings().lines().collect::<Vec<_>>().join("\n") + "\n"));
+    let file = beside(&shop, "recovery.txt");
+    succeeds(&shop, &["recovery-file", &file]).await;
+    let desk = at_desk(&shop, "Ann").await;
+    let warning = "Your recovery file is still on the server.";
+    desk.wait_for_text("/desk/today", &[warning]).await;
+    fs::remove_file(file).expect("removed");
+    assert_lacks(&desk.opens(BACKUPS).await.text, &[warning]);
+}

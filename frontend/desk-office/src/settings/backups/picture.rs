@@ -6,6 +6,7 @@ use domain::calendar::Zone;
 use domain::{DAY_S, HOUR_S, MINUTE_MS};
 use operations::backups::{BackupFault, BackupFile, BackupOverview, BackupStage};
 use serve::clock;
+use settings::Setting;
 use std::time::Duration;
 use text::Texts;
 use text::formats::Moment;
@@ -20,6 +21,10 @@ pub(super) struct Picture {
     token: String,
     key: Uuid,
     backups: BackupOverview,
+    /// Whether a key can be made here.
+    is_open: bool,
+    /// The code of the key that was made here.
+    key_code: Option<String>,
     /// Whether the reader has waited for a backup.
     is_awaited: bool,
 }
@@ -34,12 +39,17 @@ struct FaultText {
 
 impl Picture {
     pub(super) fn new(desk: &Desk, backups: BackupOverview, is_awaited: bool) -> Self {
+        let is_open = !desk.operations().backups.has_operators_key();
+        let settings = desk.settings();
+        let public_key = settings.text(Setting::BackupKey);
         Self {
             texts: desk.texts,
-            zone: desk.settings().zone().clone(),
+            zone: settings.zone().clone(),
             token: desk.shop.people.staff.gate.form_token(&desk.session),
             key: Uuid::new_v4(),
             backups,
+            is_open,
+            key_code: (is_open && !public_key.is_empty()).then(|| super::key::code(public_key)),
             is_awaited,
         }
     }
@@ -92,6 +102,8 @@ impl Picture {
                 let when = self.moment(failure.at_ms).shown;
                 let (title, advice) = match failure.stage {
                     BackupStage::File => (words.file_failed(when), words.file_advice()),
+                    // The warning about the missing key says what to do.
+                    BackupStage::Command if !self.backups.encrypts => return None,
                     BackupStage::Command => (words.copy_failed(when), words.copy_advice()),
                 };
                 FaultText { title, reason: Some(failure.reason.clone()), advice }

@@ -33,12 +33,12 @@ texts! {
             de "Keiner. Der Shop wird nicht automatisch gesichert.";
         schedule_hint:
             en {
-                before: "For the person who runs your server: to back up daily, add the line ",
-                after: " to the env.cfg file.",
+                before: "For the person who runs your server: to back up daily, remove the line ",
+                after: " from the env.cfg file.",
             },
             de {
-                before: "Für Ihre Serverbetreuung: Um täglich zu sichern, tragen Sie die Zeile ",
-                after: " in die Datei env.cfg ein.",
+                before: "Für Ihre Serverbetreuung: Um täglich zu sichern, entfernen Sie die Zeile ",
+                after: " aus der Datei env.cfg.",
             };
         next: en "Next backup", de "Nächste Sicherung";
         next_attempt: en "Next attempt", de "Nächster Versuch";
@@ -55,15 +55,37 @@ texts! {
             en "Keep the secret key somewhere other than the shop’s server. These backups can’t be restored without it.",
             de "Bewahren Sie den geheimen Schlüssel nicht auf dem Server des Shops auf. Ohne ihn lassen sich diese Sicherungen nicht wiederherstellen.";
         no_encryption: en "Off", de "Aus";
-        encryption_hint:
-            en {
-                before: "For the person who runs your server: to encrypt new backups, set ",
-                after: " in env.cfg to your public key.",
-            },
-            de {
-                before: "Für Ihre Serverbetreuung: Um neue Sicherungen zu verschlüsseln, tragen Sie Ihren öffentlichen Schlüssel als ",
-                after: " in env.cfg ein.",
-            };
+        needs_key:
+            en "You need a key before you can download a backup. It takes a minute.",
+            de "Um Sicherungen herunterzuladen, brauchen Sie einen Schlüssel. Das dauert eine Minute.";
+        copy_needs_key:
+            en "Your backups aren’t being copied to the other location, because they aren’t encrypted yet. Create a backup key, and copying starts again.",
+            de "Ihre Sicherungen werden nicht an den anderen Ort kopiert, weil sie noch nicht verschlüsselt sind. Erstellen Sie einen Sicherungsschlüssel, dann geht das Kopieren weiter.";
+        unmoved_key(file):
+            en "Your recovery file is still on the server. If the server is lost, no backup can be restored without it. Ask the person who runs your server to move {file} to a safe place.",
+            de "Ihre Wiederherstellungsdatei liegt noch auf dem Server. Geht der Server verloren, lässt sich ohne sie keine Sicherung wiederherstellen. Bitten Sie Ihre Serverbetreuung, {file} an einen sicheren Ort zu verschieben.";
+        create_key: en "Create a backup key", de "Sicherungsschlüssel erstellen";
+        new_key: en "Create a new key", de "Neuen Schlüssel erstellen";
+        current_key(code):
+            en "To restore a new backup, you need the key file with the code {code}.",
+            de "Um eine neue Sicherung wiederherzustellen, brauchen Sie die Schlüsseldatei mit dem Code {code}.";
+        recovery_key:
+            en "To restore a new backup, you need the recovery file of your off-site copy.",
+            de "Um eine neue Sicherung wiederherzustellen, brauchen Sie die Wiederherstellungsdatei Ihrer externen Sicherung.";
+
+        key: en "Backup key", de "Sicherungsschlüssel";
+        save_key: en "Save your key", de "Schlüssel speichern";
+        key_about:
+            en "A backup contains your customers’ data and the shop’s passwords, so it only leaves the server encrypted. You’ll need this key to restore it.",
+            de "Eine Sicherung enthält Ihre Kundendaten und die Zugangsdaten des Shops. Deshalb verlässt sie den Server nur verschlüsselt. Zum Wiederherstellen brauchen Sie diesen Schlüssel.";
+        download_key: en "Download the key file", de "Schlüsseldatei herunterladen";
+        keep_key:
+            en "Keep it in a password manager and in one other safe place. The shop doesn’t keep a copy.",
+            de "Bewahren Sie die Datei in einem Passwortmanager und an einem zweiten sicheren Ort auf. Der Shop behält keine Kopie.";
+        keep_old_key:
+            en "Keep your old file too, for the backups made so far.",
+            de "Behalten Sie auch Ihre alte Datei, für die bisherigen Sicherungen.";
+        use_key: en "I’ve saved the file – back up now", de "Datei ist gespeichert: jetzt sichern";
 
         stays_open: en "The shop stays open during a backup.", de "Der Shop bleibt während der Sicherung geöffnet.";
         back_up_now: en "Back up now", de "Jetzt sichern";
@@ -100,15 +122,12 @@ texts! {
                 One: "Jede Sicherung ersetzt die vorige. Im Änderungsprotokoll steht, wer sie heruntergeladen hat.",
                 Other: "Die neuesten {files} Sicherungen bleiben erhalten. Im Änderungsprotokoll steht, wer sie heruntergeladen hat.",
             };
-        secrets_warning:
-            en (
-                "An unencrypted file contains your whole shop, including its secret keys.",
-                "Anyone who has the file can read your customers’ data, use your email and payment accounts, and sign in as an administrator. Keep it somewhere secure, and never send it by email.",
-            ),
-            de (
-                "Eine unverschlüsselte Datei enthält den ganzen Shop samt allen Zugangsdaten.",
-                "Wer sie hat, kann Ihre Kundendaten lesen, Ihre Zugänge für E-Mail und Zahlung nutzen und sich als Administrator anmelden. Halten Sie sie unter Verschluss, und versenden Sie sie nie per E-Mail.",
-            );
+        stays_on_server:
+            en "Backups that aren’t encrypted stay on the server.",
+            de "Unverschlüsselte Sicherungen bleiben auf dem Server.";
+        back_up_again:
+            en "New backups are encrypted, so you can download them.",
+            de "Neue Sicherungen sind verschlüsselt und lassen sich herunterladen.";
         incomplete:
             en "Some backups may be missing from this list. One of the shop’s servers isn’t responding, or its backup folder can’t be read.",
             de "In dieser Liste fehlen möglicherweise Sicherungen: Ein Server des Shops antwortet nicht, oder sein Sicherungsordner ist nicht lesbar.";
@@ -130,11 +149,11 @@ texts! {
         restore_manual:
             en {
                 before: "If the backup file’s name ends in .age, add ",
-                after: ", where key.txt is the file with your secret key. For details, see docs/server/restore.md in the manual.",
+                after: ", where key.txt is your key file or your recovery file. For details, see docs/server/restore.md in the manual.",
             },
             de {
                 before: "Bei einer Sicherungsdatei mit der Endung .age ergänzen Sie ",
-                after: ", wobei key.txt die Datei mit Ihrem geheimen Schlüssel ist. Einzelheiten stehen im Handbuch unter docs/server/restore.md.",
+                after: ", wobei key.txt Ihre Schlüsseldatei oder Ihre Wiederherstellungsdatei ist. Einzelheiten stehen im Handbuch unter docs/server/restore.md.",
             };
 
         confirm_hint:
