@@ -333,7 +333,10 @@ impl Alarms {
 
     fn settings(&self) -> AlarmSettings {
         let roster = self.config.roster().filter(|_| !self.shop.settings.current().is_rehearsal());
-        roster.map_or_default(|roster| roster.alarms().clone())
+        let mut settings = roster.map_or_default(|roster| roster.alarms().clone());
+        // The service behind the heartbeat would take each alarm as a sign that the shop is fine.
+        settings.url.take_if(|url| settings.heartbeat_url.as_ref() == Some(url));
+        settings
     }
 
     fn after_ms(&self) -> u64 {
