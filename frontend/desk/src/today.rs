@@ -17,10 +17,12 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use alarms::{Alarm, alarms};
 use askama::Template;
+use serde::Deserialize;
 use shop::order_reader::listing::DaySales;
 use shop::orders::totals::TotalsRow;
 use shop::system::restore_notice::RestoreNotice;
 use sold_out::SoldOut;
+use std::collections::BTreeSet;
 use text::{Link, Texts};
 use web::page::{private_page, see_other};
 use welcome::Welcome;
@@ -35,6 +37,8 @@ struct TodayPage {
     date: String,
     /// The moment to which a restore has taken the shop back, until the notice is dismissed.
     restored_to: Option<String>,
+    /// The actors of the frozen journals whose notices are not dismissed.
+    frozen: BTreeSet<String>,
     alarms: Vec<Alarm>,
     /// `None` if the orders can't be read.
     work: Option<Work>,
@@ -123,6 +127,7 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         frame: desk.frame(Section::Today, texts.desk().today()),
         date: format!("{weekday}, {}", texts.day(period.last)),
         restored_to: restored_ms.map(|at_ms| texts.moment(at_ms, settings.zone()).shown),
+        frozen: shop.system.frozen.open(),
         alarms,
         work: work.ok(),
         sales: sales.ok().map(|sales| Sales::new(texts, &shop.currency, &sales.days)),
@@ -139,5 +144,16 @@ pub(super) async fn dismiss_restore(AdministratorForm(desk, _): AdministratorFor
     if let Some(notice) = &desk.shop.system.restore {
         notice.dismiss(desk.who()).await?;
     }
+    Ok(see_other("/desk/today"))
+}
+
+#[derive(Deserialize)]
+pub(super) struct FrozenForm {
+    #[serde(default)]
+    actor: String,
+}
+
+pub(super) async fn dismiss_frozen(AdministratorForm(desk, form): AdministratorForm<FrozenForm>) -> PageResult {
+    desk.shop.system.frozen.dismiss(&form.actor).await?;
     Ok(see_other("/desk/today"))
 }

@@ -37,6 +37,8 @@ use crate::stock::queues::Queues;
 use crate::stock::unrecognised::UnrecognisedBooks;
 use crate::system::SystemServices;
 use crate::system::census::Census;
+use crate::system::dismissals::Dismissals;
+use crate::system::frozen_notices::FrozenNotices;
 use crate::system::health::ReplicaHealth;
 use crate::system::restore_notice::RestoreNotice;
 use crate::system::served_by::ServedBy;
@@ -128,8 +130,9 @@ impl Shop {
         let inventory = Inventory::new(clients, browse.clone(), Arc::clone(&queues), on_order.clone());
         let visitor_limits = Arc::new(VisitorLimits::new(Arc::clone(&reader), secret));
         let changes = ChangeRecord::new(Arc::clone(catalogs));
-        let folder = objects.is_none().then(|| config.paths.root());
-        let restore = RestoreNotice::new(&secrets.restores, Arc::clone(&settings), changes.clone(), folder);
+        let dismissals = Dismissals::new(Arc::clone(&settings), objects.is_none().then(|| config.paths.root()));
+        let restore = RestoreNotice::new(&secrets.restores, Arc::clone(&settings), changes.clone(), dismissals.clone());
+        let frozen = FrozenNotices { clients: clients.clone(), dismissals };
         let gift_cards = Arc::new(GiftCards::new(catalogs, &settings, &currency, restore.clone(), secret));
         let balances = Arc::new(OrderBalances::new(orders, &queues, &gift_cards));
         let checkout = Arc::new(Checkout::new(&reader, &queues, &balances, &currency, &visitor_limits, secrets));
@@ -189,7 +192,7 @@ impl Shop {
             mailer,
             people: people_services(store, &settings, secrets, readiness, sign_outs),
             books: book_services(store, clients, secrets, readiness, browse, sourcing, config.library_api_url.as_ref()),
-            system: SystemServices { health, census, served_by: ServedBy::new(config.name.as_str()), restore },
+            system: SystemServices { health, census, served_by: ServedBy::new(config.name.as_str()), frozen, restore },
             pages: PageStore::new(store, Arc::clone(catalogs), Arc::clone(&settings), secret),
             settings,
             changes,

@@ -8,8 +8,8 @@ use domain::{Buyer, ItemId, OrderId, Quantity};
 use reqwest::Method;
 use std::time::Duration;
 use tests::commands::{done, output_text};
-use tests::desk::at_desk;
-use tests::{Cluster, seed, wait_until};
+use tests::desk::{at_desk, sends_form};
+use tests::{Cluster, assert_lacks_wording, seed, wait_until};
 
 #[tokio::test]
 async fn what_a_lost_replica_had_left_can_be_sold_to_the_last_unit_once_it_is_retired() {
@@ -201,6 +201,10 @@ async fn a_running_replica_that_is_retired_sells_at_most_its_units_and_raises_an
         if is_reported { Ok(()) } else { Err(page) }
     })
     .await;
+    let today = browser.wait_for_page("/desk/today", "may have been sold twice").await;
+    let frozen = tests::hidden(&today.text, "actor").expect("a form");
+    sends_form(&browser, &today, "/desk/frozen/dismiss", &[("actor", &frozen)]).await.has_status(303);
+    assert_lacks_wording(&browser.opens("/desk/today").await.text, &["may have been sold twice"]);
     shop.stop("catalogA").await;
     shop.restart("catalogA").await;
     assert_ne!(actor_of(&shop, "catalogA").await, actor, "catalogA restarts as a new actor");

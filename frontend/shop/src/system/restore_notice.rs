@@ -1,18 +1,14 @@
 //! The notice on Today that the shop went back to a backup, until an administrator dismisses it.
-//!
-//! The dismissal is in the table of the settings, for all frontends. A shop without cart replicas keeps it in a file.
 
+use super::dismissals::Dismissals;
 use crate::common::change_record::ChangeRecord;
 use cluster::Restore;
 use domain::note::Note;
 use domain::order::Order;
-use domain::{DAY_MS, OperatorName, Problem, ProblemKind};
+use domain::{DAY_MS, OperatorName, Problem};
 use settings::SettingsStore;
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use store::Kind;
 
-const DISMISSAL: Kind<()> = Kind::flag("");
 /// How long after a restore customers are told that their order may have been lost, in milliseconds.
 const CUSTOMER_NOTICE_MS: u64 = 90 * DAY_MS;
 
@@ -23,25 +19,19 @@ pub struct RestoreNotice {
     settings: Arc<SettingsStore>,
     changes: ChangeRecord,
     earlier_restores: Vec<Restore>,
-    folder: Option<PathBuf>,
+    dismissals: Dismissals,
 }
 
 impl RestoreNotice {
-    /// `None` without a restore. `folder` takes the dismissal in a shop without cart replicas.
+    /// `None` without a restore.
     pub(crate) fn new(
         restores: &[Restore],
         settings: Arc<SettingsStore>,
         changes: ChangeRecord,
-        folder: Option<&Path>,
+        dismissals: Dismissals,
     ) -> Option<Self> {
         let (&restore, earlier) = restores.split_last()?;
-        Some(Self {
-            restore,
-            settings,
-            changes,
-            earlier_restores: earlier.to_vec(),
-            folder: folder.map(Path::to_owned),
-        })
+        Some(Self { restore, settings, changes, earlier_restores: earlier.to_vec(), dismissals })
     }
 
     pub const fn restore(&self) -> Restore {
@@ -80,9 +70,7 @@ impl RestoreNotice {
 
     /// `None` until the settings are read.
     fn is_dismissed(&self, restore: Restore) -> Option<bool> {
-        let item = dismissal_name(restore);
-        let has_file = self.folder.as_ref().map(|folder| folder.join(&item).exists());
-        has_file.or_else(|| Some(self.settings.contents()?.has(&DISMISSAL, &item)))
+        self.dismissals.contains(&dismissal_name(restore))
     }
 
     /// Takes it off Today.
@@ -93,16 +81,7 @@ impl RestoreNotice {
         if self.is_dismissed(self.restore) == Some(true) {
             return Ok(());
         }
-        let item = dismissal_name(self.restore);
-        if let Some(folder) = &self.folder {
-            let file = &folder.join(&item);
-            let problem = Problem::definite(500, ProblemKind::Internal, "The notice can't be dismissed.");
-            tokio::fs::write(file, "")
-                .await
-                .map_err(|error| problem.because(cluster::path_error(file, &error).to_string()))?;
-        } else {
-            self.settings.change(|edit| edit.put(&DISMISSAL, &item, &())).await?;
-        }
+        self.dismissals.add(&dismissal_name(self.restore)).await?;
         self.changes.record(by, Note::RestoreDismissed).await;
         Ok(())
     }

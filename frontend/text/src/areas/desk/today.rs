@@ -75,6 +75,9 @@ texts! {
                 "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal, API-Tokens und geheimen Schlüsseln. Haben Sie nach der Sicherung Kundendaten gelöscht, löschen Sie diese erneut.",
                 "Wenn Sie eine externe Sicherung haben, prüfen Sie in den Einstellungen unter „Datensicherung“, ob sie läuft und ob der Code dort mit dem in Ihrer Wiederherstellungsdatei übereinstimmt.",
             ];
+        frozen:
+            en "Part of the shop kept working without the rest, so some books may have been sold twice, and some entries may be missing. Count your stock, and check your latest orders and payments. An administrator can see the cause under System.",
+            de "Ein Teil des Shops hat ohne den Rest weitergearbeitet. Manche Bücher wurden deshalb vielleicht doppelt verkauft, und Einträge können fehlen. Zählen Sie Ihren Bestand, und prüfen Sie die letzten Bestellungen und Zahlungen. Die Ursache sehen Administratoren unter „System“.";
         dismiss_restore: en "All done: hide this notice", de "Alles erledigt: Hinweis ausblenden";
 
         find_lost_payments:
