@@ -14,7 +14,7 @@ pub fn page_of(setting: &str) -> &'static str {
         }
         "delivery" => "/desk/settings/delivery",
         "vat" | "tax_number" | "tax_mode" => "/desk/settings/tax",
-        "bank" => "/desk/settings/payment",
+        "bank" | "invoice_for" => "/desk/settings/payment",
         "lapse_days" => "/desk/settings/orders",
         "isbn_lookup" => "/desk/settings/books",
         "shop_mails" | "smtp" | "url" => "/desk/settings/mail",

@@ -1,5 +1,6 @@
 //! The current version works with the data of each release.
 
+mod format_7;
 mod offers;
 mod offsite_sample;
 
@@ -141,6 +142,7 @@ async fn reads_staff_and_settings(shop: &Cluster, expected: &Value) {
         let (path, fields) = match name.as_str() {
             "terms" => ("/desk/settings/legal/terms", vec![format!(">{value}</textarea>")]),
             "bank" => (page_of(name), vec![format!(">{value}</textarea>")]),
+            "invoice_for" => (page_of(name), vec![format!("value=\"{value}\" selected")]),
             "address" => {
                 let parts = [("street", "Buchgasse 2"), ("postal_code", "10115"), ("city", "Berlin")];
                 (page_of(name), parts.map(|(part, text)| format!("name=\"address.{part}\" value=\"{text}\"")).into())
@@ -221,12 +223,7 @@ async fn reads_note_and_fake_order(shop: &Cluster, expected: &Value) {
     desk.wait_for_text(&path("fake_order"), &["Marked as a fake order"]).await;
 }
 
-/// Opens the closed shop as a public one, because only that blocks the senders of fake orders.
 async fn lists_blocked_sender(shop: &Cluster, expected: &Value, last_day: &str) {
-    let settings = fs::read_to_string(shop.files().env_cfg()).expect("it can be read");
-    fs::write(shop.files().env_cfg(), format!("{settings}\nurl={}\n", shop.url("frontend")))
-        .expect("it can be written");
-    shop.opens().await;
     let desk = at_desk(shop, "Ann").await;
     let number = expected["fake_order"]["short_number"].as_str().expect("a text");
     desk.wait_for_text("/desk/orders/blocked", &[number, last_day, "Unblock"]).await;
@@ -296,7 +293,9 @@ async fn open_release(commit: &str, route: Route<'_>) -> (Cluster, Value) {
 }
 
 async fn sells_and_passes_its_checks(shop: &Cluster, sample_books: u32) {
-    shop.customer().buys(1, 1).await.expect("the shop still sells");
+    // Most samples have a web address, so an order needs a customer.
+    let order = json!({"lines": [{"item": 1, "quantity": 1}], "customer": {"name": "Ann", "email": "ann@example.org"}});
+    tests::gift_cards::order(shop, 201, &order).await;
     let (desk, samples) = (at_desk(shop, "Ann").await, "/desk/books/samples");
     sends_from(&desk, samples, samples, &[("what", "archive")]).await.has_status(303);
     let page = desk.opens(samples).await;
@@ -342,23 +341,41 @@ async fn format_4(route: Route<'_>) {
 async fn format_5(route: Route<'_>) {
     let (shop, expected) = open_release("8bfe8b09", route).await;
     works_as_since_format_5(&shop, &expected, route).await;
-    sells_and_passes_its_checks(&shop, 405).await;
     lists_blocked_sender(&shop, &expected, "30 Jan").await;
+    sells_and_passes_its_checks(&shop, 405).await;
 }
 
 async fn format_6(route: Route<'_>) {
     let (shop, expected) = open_release("f35533ef", route).await;
-    works_as_since_format_5(&shop, &expected, route).await;
-    offers::reads_books(&shop, &expected).await;
-    offers::reads_codes_and_card(&shop, &expected).await;
+    works_as_since_format_6(&shop, &expected, route).await;
+    lists_blocked_sender(&shop, &expected, "2 Feb").await;
+    sells_and_passes_its_checks(&shop, 405).await;
+}
+
+async fn format_7(route: Route<'_>) {
+    let (shop, expected) = open_release("62c7ed9c", route).await;
+    format_7::reads_books_and_lists(&shop, &expected).await;
+    format_7::reads_subscribers_and_cards(&shop, &expected).await;
+    format_7::remembers_the_receipt(&shop, &expected["receipt"]).await;
+    if matches!(route, Route::Update) {
+        format_7::keeps_refusing_the_payment(&shop, &expected["blocked_card"]).await;
+        format_7::uses_the_edited_code(&shop, &expected["edited_code"]).await;
+    }
+    works_as_since_format_6(&shop, &expected, route).await;
+    lists_blocked_sender(&shop, &expected, "7 Feb").await;
+    sells_and_passes_its_checks(&shop, 405).await;
+}
+
+async fn works_as_since_format_6(shop: &Cluster, expected: &Value, route: Route<'_>) {
+    works_as_since_format_5(shop, expected, route).await;
+    offers::reads_books(shop, expected).await;
+    offers::reads_codes_and_card(shop, expected).await;
     // A restore freezes cards and limited codes.
     if matches!(route, Route::Update) {
-        offers::spends_the_rest(&shop, &expected).await;
+        offers::spends_the_rest(shop, expected).await;
     }
-    offers::remembers_the_till(&shop, &expected["till"]).await;
-    offers::charges_tax_by_zip_code(&shop, &expected["zip_rates"]).await;
-    sells_and_passes_its_checks(&shop, 405).await;
-    lists_blocked_sender(&shop, &expected, "2 Feb").await;
+    offers::remembers_the_till(shop, &expected["till"]).await;
+    offers::charges_tax_by_zip_code(shop, &expected["zip_rates"]).await;
 }
 
 async fn works_as_since_format_5(shop: &Cluster, expected: &Value, route: Route<'_>) {
@@ -413,6 +430,11 @@ async fn data_of_format_6_opens_whole() {
 }
 
 #[tokio::test]
+async fn data_of_format_7_opens_whole() {
+    format_7(Route::Update).await;
+}
+
+#[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn data_of_format_2_opens_whole_with_postgres() {
     let ports = Ports::reserve(1).expect("free ports");
@@ -423,7 +445,7 @@ async fn data_of_format_2_opens_whole_with_postgres() {
 }
 
 mod slow {
-    use super::{Route, format_1, format_2, format_3, format_4, format_5, format_6};
+    use super::{Route, format_1, format_2, format_3, format_4, format_5, format_6, format_7};
 
     #[tokio::test]
     #[ignore = "slow"]
@@ -463,6 +485,12 @@ mod slow {
 
     #[tokio::test]
     #[ignore = "slow"]
+    async fn data_of_format_7_is_backed_up_whole_at_full_bounds() {
+        format_7(Route::Backup).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
     async fn backup_file_of_data_format_3_is_restored_whole() {
         format_3(Route::BackupFile).await;
     }
@@ -481,8 +509,14 @@ mod slow {
 
     #[tokio::test]
     #[ignore = "slow"]
-    async fn backup_file_of_data_format_6_is_restored_whole() {
+    async fn backup_file_of_data_format_6_is_restored_whole_at_full_bounds() {
         format_6(Route::BackupFile).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
+    async fn backup_file_of_data_format_7_is_restored_whole() {
+        format_7(Route::BackupFile).await;
     }
 
     #[tokio::test]
@@ -495,5 +529,11 @@ mod slow {
     #[ignore = "slow"]
     async fn offsite_copy_of_format_6_is_restored_whole() {
         format_6(Route::OffsiteCopy).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
+    async fn offsite_copy_of_format_7_is_restored_whole() {
+        format_7(Route::OffsiteCopy).await;
     }
 }

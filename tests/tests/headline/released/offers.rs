@@ -12,11 +12,11 @@ use super::includes;
 /// A sample book with many copies.
 const BOOK: u32 = 1;
 
-fn text(value: &Value) -> &str {
+pub(super) fn text(value: &Value) -> &str {
     value.as_str().expect("a text")
 }
 
-fn number(value: &Value) -> u64 {
+pub(super) fn number(value: &Value) -> u64 {
     value.as_u64().expect("a number")
 }
 
