@@ -105,8 +105,8 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
     let settings = Settings {
         cache,
         currency,
+        is_public: replica.roster.url().is_some() || url.as_ref().is_some_and(|url| !url.is_loopback()),
         url: url.or_else(|| replica.roster.url().cloned()),
-        is_public: replica.roster.url().is_some(),
         certificate: certificate.map(Arc::new),
         renewer,
         public_ports: replica.roster.public_ports(),

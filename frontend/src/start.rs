@@ -13,7 +13,6 @@ use payments::stripe::StripeApi;
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::disk::DiskProbe;
 use serve::endpoint::{self, Endpoint, Listed};
-use serve::health::PrivateDetails;
 use serve::server::Bound;
 use serve::{
     Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, SharedAddresses, ShopUrl, clock, task,
@@ -49,7 +48,7 @@ pub struct Settings {
     pub currency: Option<String>,
     /// The shop's public address, if it is configured.
     pub url: Option<ShopUrl>,
-    /// Whether `env.cfg` names an address. Then the defaults are those for the internet.
+    /// Whether the operator has made the shop public, with `url` in `env.cfg` or with another address than loopback.
     pub is_public: bool,
     /// The certificate for HTTPS, if the shop has one.
     pub certificate: Option<Arc<Certificate>>,
@@ -77,7 +76,7 @@ pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf, p
         share_database: roster.store().is_some(),
         trusted_proxies: roster.trusted_proxies().clone(),
         env_cfg: Some(env_cfg),
-        sign_outs: Some(paths.replica_dir(&member.name).join("sign-outs.json")),
+        own_folder: Some(paths.replica_dir(&member.name)),
         paths: paths.clone(),
     };
     let membership = watch_carts(&roster, &secrets, &paths.replica_dir(&member.name))?;
@@ -148,8 +147,8 @@ pub struct Tiers {
     pub trusted_proxies: TrustedProxies,
     /// The file that lists the replicas; `None` if it is not read again.
     pub env_cfg: Option<PathBuf>,
-    /// The file with the sign-outs at the desk; `None` if a restart ends all desk sessions.
-    pub sign_outs: Option<PathBuf>,
+    /// The folder for what the frontend remembers; `None` if a restart forgets it, and ends all desk sessions.
+    pub own_folder: Option<PathBuf>,
     /// The layout of the data directory.
     pub paths: Paths,
 }
@@ -223,7 +222,7 @@ pub fn bind(
         members,
         currency,
         env_cfg: tiers.env_cfg,
-        sign_outs: tiers.sign_outs,
+        own_folder: tiers.own_folder,
         url: url.as_ref().map(ToString::to_string),
         is_public,
         stripe_api,
@@ -254,18 +253,17 @@ pub fn bind(
     }));
     let limits = Limits { body_bytes: BODY_BYTES, ..Limits::default() };
     let needs_proxy = url.as_ref().is_some_and(ShopUrl::is_https) && certificate.is_none();
-    let shared_addresses =
-        is_public.then(|| Arc::new(SharedAddresses::new(tiers.trusted_proxies.clone(), needs_proxy)));
+    let settings = Arc::clone(&shop.settings);
+    let is_public_now = move || settings.current().is_public();
+    let shared_addresses = Arc::new(SharedAddresses::new(tiers.trusted_proxies.clone(), needs_proxy, is_public_now));
     let server = Server { member, secrets, certificate, readiness: readiness.clone(), limits };
     let (shop_data, system_data) = (Data::from(Arc::clone(&shop)), Data::from(Arc::clone(&system)));
     let operations_data = Data::from(Arc::clone(&operations));
     let trusted_proxies = tiers.trusted_proxies;
     let renewal = renewer.clone().map(Renewer::keep_renewing);
-    let addresses_data = shared_addresses.clone();
+    let addresses_data = Arc::clone(&shared_addresses);
     let configure = move |config: &mut ServiceConfig| {
-        if let Some(addresses) = &addresses_data {
-            config.app_data(PrivateDetails).app_data(Arc::clone(addresses));
-        }
+        config.app_data(Arc::clone(&addresses_data));
         if let Some(renewer) = &renewer {
             renewer.configure(config);
         }
@@ -276,7 +274,7 @@ pub fn bind(
         config.app_data(operations_data.clone()).app_data(Arc::clone(&system_data.responses));
         routes(config, &shop_data, &system_data);
     };
-    let bound = server.bind_also_at(&public_ports, shared_addresses, Arc::new(configure))?;
+    let bound = server.bind_also_at(&public_ports, Some(shared_addresses), Arc::new(configure))?;
     if let Some(renewal) = renewal {
         task::spawn(renewal);
     }

@@ -53,6 +53,11 @@ impl ShopUrl {
         self.host().trim_matches(['[', ']']).parse().ok()
     }
 
+    /// Whether the address leads only to the machine on which it is typed.
+    pub fn is_loopback(&self) -> bool {
+        self.ip().map_or_else(|| self.host().rsplit('.').next() == Some("localhost"), |ip| ip.is_loopback())
+    }
+
     pub fn port(&self) -> u16 {
         self.0.port().unwrap_or(if self.is_https() { 443 } else { 80 })
     }

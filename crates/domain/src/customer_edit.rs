@@ -2,6 +2,7 @@
 //!
 //! The sale keeps the id of the original record, so use `Order::customer_id` to find the current one.
 
+use crate::OrderId;
 use crate::customer::CustomerId;
 use crate::event::EventKind;
 use crate::order::Order;
@@ -35,6 +36,13 @@ pub enum CustomerPart {
     BillingAddress,
 }
 
+impl OrderId {
+    /// Reads the id in an [`Order::link`].
+    pub fn from_link(link: &str) -> Option<Self> {
+        link.split('_').next()?.parse().ok()
+    }
+}
+
 impl Order {
     /// The edits of the customer, by time.
     pub fn customer_edits(&self) -> impl Iterator<Item = &CustomerEdit> {
@@ -56,8 +64,28 @@ impl Order {
 
     /// The number of the last edit that changed the e-mail address; 0 if there is none.
     pub fn email_edit_number(&self) -> u32 {
-        let edits = self.customer_edits().filter(|edit| edit.parts.contains(&CustomerPart::Email));
-        edits.map(|edit| edit.number).max().unwrap_or(0)
+        self.last_email_edit().map_or(0, |edit| edit.number)
+    }
+
+    fn last_email_edit(&self) -> Option<&CustomerEdit> {
+        self.customer_edits().filter(|edit| edit.parts.contains(&CustomerPart::Email)).max_by_key(|edit| edit.number)
+    }
+
+    /// The random part of the link, once staff have corrected the e-mail address. The id alone may have reached a stranger.
+    pub fn link_secret(&self) -> Option<CustomerId> {
+        let terms = self.terms.as_ref()?;
+        let inherited = terms.origin.is_some_and(|origin| origin.has_link_secret).then_some(terms.customer);
+        self.last_email_edit().map(|edit| edit.customer).or(inherited)
+    }
+
+    /// The text that opens the order: its id, followed by the [secret](Self::link_secret) if there is one.
+    pub fn link(&self) -> String {
+        self.link_secret().map_or_else(|| self.id.to_string(), |secret| format!("{}_{}", self.id, secret.0.simple()))
+    }
+
+    /// The path of the customer's page.
+    pub fn page_path(&self) -> String {
+        format!("/orders/{}", self.link())
     }
 
     /// The id of the customer's valid data; `None` for an anonymous order.

@@ -38,6 +38,10 @@ pub struct SplitOrigin {
     /// Whether it is the first order's [`LaterOrder`].
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_from_checkout: bool,
+    /// Whether the first order had a [link secret](Order::link_secret). This one then needs its own, because its id can be worked
+    /// out from the first order's.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_link_secret: bool,
 }
 
 /// The copies of a checkout that are too far away for the others to wait. They get an order of their own, with its own delivery.

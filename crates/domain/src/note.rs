@@ -33,6 +33,8 @@ pub enum Note {
     ManagerTokenCreated(OperatorName),
     #[error("Revoked the API token {0}.")]
     TokenRevoked(OperatorName),
+    #[error("Took over the API token {0}.")]
+    TokenTakenOver(OperatorName),
     #[error("Erased the customer of order {0}.")]
     CustomerErased(String),
     #[error("Downloaded the personal data of order {0}.")]

@@ -281,7 +281,7 @@ pub enum Refused {
         #[serde(deserialize_with = "range::shortfalls")]
         lines: Vec<Shortfall>,
     },
-    /// The order exists with another basket.
+    /// The order exists with another basket. A frontend also says this of an order for another customer.
     OtherBasket {
         /// The order. Its id must not be shown: it gives access to the order, and another person may have sent the key.
         order: OrderId,

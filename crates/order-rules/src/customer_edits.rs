@@ -2,7 +2,7 @@
 
 use domain::Fulfilment;
 use domain::customer_edit::{CustomerEdit, CustomerPart};
-use domain::event::{EventKind, MailOutcome};
+use domain::event::EventKind;
 use domain::order::Order;
 
 /// What staff may edit now.
@@ -10,9 +10,9 @@ use domain::order::Order;
 pub enum CustomerEditScope {
     /// The books have not left.
     Everything,
-    /// The order is shipped or cancelled, and one of its mails was refused.
+    /// The order is shipped or cancelled. Its link and its later mails still have to reach the right person.
     Email,
-    /// The order has no customer, or nothing depends on the data any more.
+    /// The order has no customer, or the data are erased.
     Nothing,
 }
 
@@ -22,13 +22,9 @@ impl CustomerEditScope {
         if order.terms.is_none() || order.has_event(&EventKind::Erased) {
             return Self::Nothing;
         }
-        // Also a refusal that has been made up for, so that a slip in the edit can be edited.
-        let has_refusal =
-            order.events.iter().any(|event| matches!(event.kind, EventKind::Mailed(_, MailOutcome::Refused, _)));
         match order.fulfilment() {
             Fulfilment::Placed | Fulfilment::Packed => Self::Everything,
-            Fulfilment::Shipped | Fulfilment::Cancelled if has_refusal => Self::Email,
-            Fulfilment::Shipped | Fulfilment::Cancelled => Self::Nothing,
+            Fulfilment::Shipped | Fulfilment::Cancelled => Self::Email,
         }
     }
 
@@ -56,7 +52,7 @@ mod tests {
     use crate::tasks::{ToDo, missed_mails};
     use crate::tests::{record, shipped};
     use domain::customer::CustomerId;
-    use domain::event::Mail;
+    use domain::event::{Mail, MailOutcome};
     use domain::mail_detail::MailDetail;
 
     fn id(number: u32) -> CustomerId {
@@ -85,10 +81,8 @@ mod tests {
     }
 
     #[test]
-    fn a_shipped_order_takes_only_an_email_address_after_a_refusal() {
+    fn a_shipped_order_takes_only_an_email_address() {
         let mut order = shipped();
-        assert!(!record(&mut order, edited(1, CustomerPart::Email)));
-        assert!(record(&mut order, mailed(Mail::Received, MailOutcome::Refused, 0)));
         assert!(!record(&mut order, edited(1, CustomerPart::Address)));
         assert!(record(&mut order, edited(1, CustomerPart::Email)));
     }

@@ -76,6 +76,7 @@ pub fn later_purchase(order: &Order, customer: SealedCustomer) -> Option<Purchas
         queued_ms: order.created_ms,
         is_replacement: false,
         is_from_checkout: true,
+        has_link_secret: order.link_secret().is_some(),
     };
     let first = order.terms.as_deref()?;
     let terms = Terms {

@@ -69,7 +69,10 @@ impl ConnectionSlots {
     /// Counts a connection from `peer` to `local`; `None` if that visitor has too many.
     pub(crate) fn occupy(self: &Arc<Self>, peer: IpAddr, local: IpAddr) -> Option<Connection> {
         let is_local = peer == local;
-        let is_one_visitor = self.shared_addresses.as_ref().is_some_and(|shared| !is_local && !shared.contains(peer));
+        let is_one_visitor = self
+            .shared_addresses
+            .as_ref()
+            .is_some_and(|shared| shared.is_public() && !is_local && !shared.contains(peer));
         let visitor = is_one_visitor.then(|| network(peer));
         if let Some(visitor) = visitor {
             let mut by_visitor = self.by_visitor();
@@ -131,7 +134,8 @@ mod tests {
 
     #[test]
     fn a_visitor_loses_keep_alive_before_being_refused_and_a_local_proxy_has_no_limit() {
-        let slots = ConnectionSlots::new(16, Some(Arc::new(SharedAddresses::new(TrustedProxies::default(), false))));
+        let slots =
+            ConnectionSlots::new(16, Some(Arc::new(SharedAddresses::new(TrustedProxies::default(), false, || true))));
         let occupy = |peer: &str| slots.occupy(peer.parse().expect("an address"), IpAddr::from([192, 0, 2, 1]));
         let mut open: Vec<Connection> = (1..=2).filter_map(|host| occupy(&format!("2001:db8:7::{host}"))).collect();
         assert!(!open[0].is_crowded());

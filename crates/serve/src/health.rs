@@ -306,13 +306,10 @@ async fn render(request: HttpRequest, secrets: web::Data<Secrets>) -> Result<Htt
     Ok(HttpResponse::Ok().content_type(METRICS).body(telemetry::render_metrics()))
 }
 
-/// App data of a server whose `/metrics`, and details of `/readyz`, need a token. No address is exempt: behind a proxy or in a
-/// container, strangers can have any.
-#[derive(Clone, Copy, Debug)]
-pub struct PrivateDetails;
-
+/// In a public shop, a frontend's `/metrics` and the details of its `/readyz` need a token. No address is exempt: behind a proxy or
+/// in a container, strangers can have any.
 fn check_access(request: &HttpRequest, secrets: &Secrets) -> Result<(), domain::Problem> {
-    if request.app_data::<PrivateDetails>().is_some() {
+    if crate::SharedAddresses::if_public(request).is_some() {
         crate::guard::check_token(request.headers(), secrets)
     } else {
         Ok(())

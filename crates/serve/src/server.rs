@@ -112,7 +112,7 @@ impl Server {
     }
 
     /// Like [`Self::bind`], with ports that the frontends of a machine share. With `shared_addresses`, every other address has a
-    /// limit of connections.
+    /// limit of connections while the shop is public.
     ///
     /// Not generic, so that the HTTP server is compiled once, with the optimisations of this crate, and not again in each tier.
     pub fn bind_also_at(

@@ -9,17 +9,19 @@ use crate::forwarded::{Source, source};
 use actix_web::HttpRequest;
 use cluster::TrustedProxies;
 use std::collections::VecDeque;
+use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::rc::Rc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// Maximum proxies that are remembered without being in `trusted_proxies`.
 const MAX_NOTICED: usize = 64;
 
 /// The shared addresses that one frontend knows.
-#[derive(Debug)]
 pub struct SharedAddresses {
+    /// Whether the shop is public now. Staff can change that while the frontend runs.
+    is_public: Box<dyn Fn() -> bool + Send + Sync>,
     trusted: TrustedProxies,
     /// Docker passes IPv6 connections on from the gateway of the container's network.
     gateways: Vec<IpAddr>,
@@ -28,13 +30,32 @@ pub struct SharedAddresses {
     noticed: Mutex<VecDeque<IpAddr>>,
 }
 
+impl fmt::Debug for SharedAddresses {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.debug_struct("SharedAddresses").field("trusted", &self.trusted).finish_non_exhaustive()
+    }
+}
+
 impl SharedAddresses {
     /// Reads the gateways of this machine. A frontend `needs_proxy` if the shop's address has HTTPS, and it has no certificate.
-    pub fn new(trusted: TrustedProxies, needs_proxy: bool) -> Self {
+    pub fn new(
+        trusted: TrustedProxies,
+        needs_proxy: bool,
+        is_public: impl Fn() -> bool + Send + Sync + 'static,
+    ) -> Self {
         let read = |path| std::fs::read_to_string(path).unwrap_or_default();
         let gateways = default_gateways(&read("/proc/net/route"), &read("/proc/net/ipv6_route"));
         let has_unknown_proxy = AtomicBool::new(needs_proxy && trusted.is_empty());
-        Self { trusted, gateways, has_unknown_proxy, noticed: Mutex::default() }
+        Self { is_public: Box::new(is_public), trusted, gateways, has_unknown_proxy, noticed: Mutex::default() }
+    }
+
+    /// Returns those of the frontend that has got this request; `None` unless the shop is public.
+    pub fn if_public(request: &HttpRequest) -> Option<&Self> {
+        request.app_data::<Arc<Self>>().map(Arc::as_ref).filter(|addresses| addresses.is_public())
+    }
+
+    pub(crate) fn is_public(&self) -> bool {
+        (self.is_public)()
     }
 
     /// Whether other visitors have the same [address](crate::forwarded::visitor_ip) as the sender of this request.
@@ -116,7 +137,7 @@ mod tests {
         let zeros = "0".repeat(32);
         let ipv6_routes = format!("{zeros} 00 {zeros} 00 20010db8000100000000000000000001 00000400\n");
         let gateways = default_gateways(&routes, &ipv6_routes);
-        SharedAddresses { gateways, ..SharedAddresses::new(TrustedProxies::default(), needs_proxy) }
+        SharedAddresses { gateways, ..SharedAddresses::new(TrustedProxies::default(), needs_proxy, || true) }
     }
 
     fn request(peer: &str, forwarded_for: &str) -> HttpRequest {

@@ -212,7 +212,7 @@ pub fn parse_password(shop: &Shop, texts: Texts, name: &OperatorName, password: 
     let parsed =
         password.to_owned().try_into().map_err(|_| FormError::new("password", texts.accounts().invalid_password()))?;
     if is_common_password(password, &[name.as_str(), shop.settings.current().name()]) {
-        Err(FormError::new("password", texts.desk_access().common_password()))
+        Err(FormError::new("password", texts.accounts().common_password()))
     } else {
         Ok(parsed)
     }

@@ -14,6 +14,9 @@ const ADDED: &str = "added";
 /// The field that marks the list to which the Save button adds.
 const WISH_LIST: &str = "wish_list";
 
+/// The field that marks a list which the member has made. The account's other lists are those of friends.
+const MADE: &str = "made";
+
 fn key(account: Uuid) -> Key {
     // A kind and 36 visible characters always form a valid key.
     Key::from_parts("lists", account).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
@@ -67,26 +70,39 @@ impl Lists {
         Ok(None)
     }
 
-    /// Adds a list to an account as its wish list, if the account has room for it.
+    /// Adds a list that the member has made to an account as its wish list, if the account has room for it.
     pub async fn set_wish_list(&self, account: Uuid, list: Uuid) -> Result<(), ListError> {
+        self.add_with_mark(account, &[list], WISH_LIST).await
+    }
+
+    /// Adds lists that the member has made to an account, as far as it has room for them.
+    pub async fn add_made_lists(&self, account: Uuid, lists: &[Uuid]) -> Result<(), ListError> {
+        if lists.is_empty() { Ok(()) } else { self.add_with_mark(account, lists, MADE).await }
+    }
+
+    async fn add_with_mark(&self, account: Uuid, lists: &[Uuid], mark: &str) -> Result<(), ListError> {
         let make = |object: &mut Object, author: Author| {
             let map = counters(object)?;
-            edit(map, author, &[list], &[])?;
-            let id = list.to_string();
-            if map.count(&id) > 0 {
-                map.set(author.actor, &id, WISH_LIST, "yes", author.stamp).map_err(ListEditError::from)?;
+            edit(map, author, lists, &[])?;
+            for id in lists.iter().map(Uuid::to_string) {
+                if map.count(&id) > 0 {
+                    map.set(author.actor, &id, mark, "yes", author.stamp).map_err(ListEditError::from)?;
+                }
             }
             Ok::<_, ListError>(())
         };
         self.objects.change(&key(account), empty_map, make).await.map(drop)
     }
 
-    /// Removes all lists from an account. Other people may use them too, so they are emptied only on request.
-    pub async fn forget_account(&self, account: Uuid, empties_lists: bool) -> Result<(), ListError> {
-        if empties_lists {
-            for list in self.of_account(account).await? {
+    /// Removes all lists from an account. Those that the member has made are emptied on request only, because other people may
+    /// use them too.
+    pub async fn forget_account(&self, account: Uuid, empties_own_lists: bool) -> Result<(), ListError> {
+        if empties_own_lists && let Some(mut object) = self.objects.read(&key(account)).await? {
+            let map = &*counters(&mut object)?;
+            for list in account_lists(map) {
+                let is_own = [MADE, WISH_LIST].iter().any(|mark| map.field(&list.to_string(), mark).is_some());
                 // Emptying a deleted list would remove its mark.
-                if !self.is_deleted(list).await {
+                if is_own && !self.is_deleted(list).await {
                     self.objects.clear(&super::key(list)).await?;
                 }
             }

@@ -227,12 +227,15 @@ impl Alarms {
     }
 
     async fn keep_measuring_stock(self: Arc<Self>) {
-        while self.shop.settings.current().deployment().is_public {
-            let stock = UnpaidStock::measure(&self.shop, self.clients.catalogs.fleet()).await;
-            self.state().unpaid_stock = stock;
+        loop {
+            if self.shop.settings.current().is_public() {
+                let stock = UnpaidStock::measure(&self.shop, self.clients.catalogs.fleet()).await;
+                self.state().unpaid_stock = stock;
+            } else {
+                self.state().unpaid_stock = Some(UnpaidStock::default());
+            }
             self.pause(STOCK_INTERVAL).await;
         }
-        self.state().unpaid_stock = Some(UnpaidStock::default());
     }
 
     /// Waits for half of `alarm_after`, which may change meanwhile, but not longer than `max`.

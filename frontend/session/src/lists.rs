@@ -18,12 +18,17 @@ const LIFETIME: Duration = Duration::days(400);
 /// Age at which the cookie is set again, in days. It is not set with every answer, because a late answer would undo a newer
 /// change.
 const RENEWED_AFTER: u16 = 7;
-const FORMAT: u8 = 1;
+/// The cookie's first byte. Each id is followed by a byte that says whether this browser has made the list.
+const FORMAT: u8 = 2;
+/// The first byte of a cookie that has only the ids. Such a cookie may be the only place with the address of a list.
+const FORMAT_1: u8 = 1;
 
 /// The lists that a browser has opened, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ListCookie {
     lists: Vec<Uuid>,
+    /// Those of the lists that this browser has made.
+    made: Vec<Uuid>,
     /// The day on which the cookie was set, as days since 1970.
     set_on: u16,
 }
@@ -42,7 +47,20 @@ impl ListCookie {
         }
     }
 
+    pub fn made_lists(&self) -> &[Uuid] {
+        &self.made
+    }
+
+    /// Like [`Self::add`], for a list that this browser has made.
+    pub fn add_made(&mut self, list: Uuid) {
+        self.add(list);
+        if self.lists.contains(&list) && !self.made.contains(&list) {
+            self.made.push(list);
+        }
+    }
+
     pub fn remove(&mut self, lists: &[Uuid]) {
+        self.made.retain(|list| !lists.contains(list));
         self.lists.retain(|list| !lists.contains(list));
     }
 
@@ -54,19 +72,22 @@ impl ListCookie {
     fn encode(&self, now_s: u64) -> String {
         let mut bytes = vec![FORMAT];
         bytes.extend_from_slice(&day(now_s).to_be_bytes());
-        self.lists.iter().for_each(|list| bytes.extend_from_slice(list.as_bytes()));
+        for list in &self.lists {
+            bytes.extend_from_slice(list.as_bytes());
+            bytes.push(self.made.contains(list).into());
+        }
         BASE64_URL_SAFE_NO_PAD.encode(bytes)
     }
 
     fn decode(text: &str) -> Option<Self> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
-        let mut rest = bytes.strip_prefix(&[FORMAT])?;
-        let set_on = u16::from_be_bytes(*take(&mut rest)?);
-        let mut lists = Vec::new();
+        let (&format, mut rest) = bytes.split_first().filter(|(format, _)| [FORMAT, FORMAT_1].contains(format))?;
+        let mut cookie = Self { set_on: u16::from_be_bytes(*take(&mut rest)?), ..Self::default() };
         while !rest.is_empty() {
-            lists.push(uuid(&mut rest)?);
+            let list = uuid(&mut rest)?;
+            if format == FORMAT && take(&mut rest)? == &[1] { cookie.add_made(list) } else { cookie.add(list) }
         }
-        (lists.len() <= MAX_LISTS).then_some(Self { lists, set_on })
+        Some(cookie)
     }
 }
 
@@ -120,6 +141,13 @@ mod tests {
         // The session cookie is signed with another key.
         let session = signer().seal(&super::super::Session::new(Uuid::from_u128(7)), false).value().to_owned();
         assert_eq!(signer().open_lists(Cookie::new(LISTS_COOKIE, session)), ListCookie::default());
+    }
+
+    #[test]
+    fn a_cookie_of_format_1_keeps_its_lists_and_claims_none() {
+        let list = Uuid::from_u128(7);
+        let text = BASE64_URL_SAFE_NO_PAD.encode([&[FORMAT_1, 0, 9], list.as_bytes().as_slice()].concat());
+        assert_eq!(ListCookie::decode(&text), Some(ListCookie { lists: vec![list], made: Vec::new(), set_on: 9 }));
     }
 
     #[test]

@@ -4,6 +4,7 @@
 //! it. A shop without carts has no settings.
 
 pub mod accepted_payments;
+mod access;
 pub mod address;
 pub mod appearance;
 pub mod blocked_senders;
@@ -96,6 +97,7 @@ pub struct ShopSettings {
     /// The stored texts, if they are not valid here and these settings only stand in for them.
     unreadable: Option<SettingTexts>,
     deployment: Deployment,
+    access: access::Access,
 }
 
 /// The operator's settings, which the desk can't change.
@@ -103,8 +105,8 @@ pub struct ShopSettings {
 pub struct Deployment {
     /// The address that customers type; empty if the operator has named none.
     pub url: String,
-    /// Whether the defaults are those for the internet.
-    pub is_public: bool,
+    /// Whether that address makes the shop [public](ShopSettings::is_public).
+    pub has_public_url: bool,
     pub is_rehearsal: bool,
 }
 

@@ -85,7 +85,7 @@ impl ShopSettings {
         let public_url = &self.deployment.url;
         let message = if self.url().is_empty() && self.sender().is_some() {
             texts.setup().no_url().into()
-        } else if self.deployment.is_public && self.url().parse::<ShopUrl>() != public_url.parse() {
+        } else if self.deployment.has_public_url && self.url().parse::<ShopUrl>() != public_url.parse() {
             texts.setup().other_url(public_url)
         } else {
             return None;

@@ -11,14 +11,6 @@ pub const EVERYONE: &str = "everyone";
 pub const WITH_TOKEN: &str = "token";
 
 impl ShopSettings {
-    /// Whether `/buy`, and API orders without a customer, need no token.
-    pub fn has_open_purchases(&self) -> bool {
-        match self.text(Setting::OpenPurchases) {
-            "" => !self.deployment.is_public,
-            choice => choice == EVERYONE,
-        }
-    }
-
     /// Whether the form of a new book is filled from a library. A rehearsal calls no outside service.
     pub fn looks_up_isbns(&self) -> bool {
         self.has_isbn_lookup() && !self.is_rehearsal()

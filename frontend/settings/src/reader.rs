@@ -1,5 +1,6 @@
 //! Reads the texts of the settings, and collects the errors of all that can't be read.
 
+use crate::access::Access;
 use crate::address::postal_code_in;
 use crate::supplier_records::with_former_names;
 use crate::tax_rates::read_rates;
@@ -56,6 +57,7 @@ impl ShopSettings {
         let home =
             country.map(|country| Destination { country, region, postal_code: postal_code_in(address, country) });
         Ok(Self {
+            access: Access::from_texts(&values),
             texts: values,
             pricing: Pricing { home, delivery, tax_rates, adds_tax, ..Pricing::default() },
             loaded_zip_table: String::new(),

@@ -1,10 +1,12 @@
 //! Reads and writes the table with the shop's settings and staff, and keeps its last state.
 
+use super::access::AccessFile;
 use super::appearance::Logos;
 use super::cipher::SettingsCipher;
 use super::zip_table::ZipTables;
 use super::{Deployment, Draft, Setting, SettingError, SettingTexts, SettingsForm, ShopSettings, record, stripe_key};
 use std::ops::Deref;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 use store::{Contents, Edit, ObjectsError, Store, StoreError, Table};
@@ -44,6 +46,7 @@ pub struct SettingsStore {
     cipher: SettingsCipher,
     /// The settings before the first read.
     defaults: Arc<ShopSettings>,
+    access_file: Option<AccessFile>,
     /// The sign or code of the shop's currency, which the catalogs store.
     currency: Arc<dyn Deref<Target = str> + Send + Sync>,
     /// The table and the settings in it. `None` before the first read.
@@ -51,20 +54,28 @@ pub struct SettingsStore {
 }
 
 impl SettingsStore {
-    /// The settings of the shop with this secret. They are empty until [`refresh`](Self::refresh).
+    /// The settings of the shop with this secret. They are empty until [`refresh`](Self::refresh), except for what
+    /// `access_file` remembers.
     pub fn new(
         store: &Store,
         secret: &str,
         currency: Arc<impl Deref<Target = str> + Send + Sync + 'static>,
         deployment: Deployment,
+        access_file: Option<PathBuf>,
     ) -> Self {
+        let (access_file, access) = access_file.map(AccessFile::open).unzip();
         Self {
             logos: Logos::new(store),
             zip_tables: ZipTables::new(store),
             store: store.clone(),
             table: store.table("shop", "settings"),
             cipher: SettingsCipher::new(secret),
-            defaults: Arc::new(ShopSettings { deployment, ..ShopSettings::default() }),
+            defaults: Arc::new(ShopSettings {
+                deployment,
+                access: access.unwrap_or_default(),
+                ..ShopSettings::default()
+            }),
+            access_file,
             currency,
             cached: watch::Sender::default(),
         }
@@ -214,6 +225,9 @@ impl SettingsStore {
                 }
             }
         });
+        if let Some(file) = &self.access_file {
+            file.update(self.current().access);
+        }
     }
 
     /// Encrypts a secret that is entered, but not saved, for a hidden field of the next form.

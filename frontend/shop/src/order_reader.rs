@@ -13,7 +13,7 @@ use crate::people::customers::Customers;
 use domain::customer::Customer;
 use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
 use domain::sale::SoldLine;
-use domain::{Buyer, OrderId, OrderNumber};
+use domain::{Buyer, OrderId, OrderNumber, Problem, ProblemKind};
 use futures::future::{join_all, try_join_all};
 use session::{Seen, Session};
 use settings::SettingsStore;
@@ -29,11 +29,41 @@ pub struct OrderReader {
     pub(crate) settings: Arc<SettingsStore>,
 }
 
+/// Why a link opens no order.
+pub enum LinkError {
+    Lookup(OrderLookupError),
+    /// Staff have corrected the order's e-mail address, so the visitor may be a stranger.
+    Replaced(Box<Receipt>),
+}
+
+impl From<LinkError> for Problem {
+    fn from(error: LinkError) -> Self {
+        match error {
+            LinkError::Lookup(error) => error.into(),
+            LinkError::Replaced(_) => Self::definite(
+                410,
+                ProblemKind::LinkReplaced,
+                "This link has been replaced. Use the one in the latest email.",
+            ),
+        }
+    }
+}
+
 impl OrderReader {
-    /// Returns the order of a link. The id in the link is secret. An order number is not, so it opens nothing here.
-    pub async fn by_link(&self, id: &str) -> Result<Receipt, OrderLookupError> {
-        let order: OrderId = id.parse().map_err(|_| OrderLookupError::Unknown)?;
-        self.orders.order(order).await
+    /// Returns the order of an [`Order::link`]. The link is secret; an order number is not, so it opens nothing here. The session
+    /// that placed the order can go on using its earlier links.
+    pub async fn by_link(&self, link: &str, session: Option<&Session>) -> Result<Receipt, LinkError> {
+        let receipt = self.by_any_link(link).await.map_err(LinkError::Lookup)?;
+        let order = &receipt.order;
+        let is_own = session.is_some_and(|session| session.buyers().any(|buyer| buyer == order.buyer));
+        // Hashes compare in constant time.
+        let is_current = blake3::hash(link.to_ascii_lowercase().as_bytes()) == blake3::hash(order.link().as_bytes());
+        if is_own || is_current { Ok(receipt) } else { Err(LinkError::Replaced(Box::new(receipt))) }
+    }
+
+    /// Like [`Self::by_link`], also for a link that has been replaced.
+    pub(crate) async fn by_any_link(&self, link: &str) -> Result<Receipt, OrderLookupError> {
+        self.orders.order(OrderId::from_link(link).ok_or(OrderLookupError::Unknown)?).await
     }
 
     /// Returns the order with this number, for staff.
@@ -45,6 +75,28 @@ impl OrderReader {
     pub async fn second_orders(&self, order: &Order) -> Vec<Order> {
         let receipts = join_all(order.second_orders().map(|id| self.orders.order(id))).await;
         receipts.into_iter().flatten().map(|receipt| receipt.order).collect()
+    }
+
+    /// Returns all other parts of an order that has been split, however often. Each has its own copy of the customer's data.
+    pub async fn other_parts(&self, order: &Order) -> Result<Vec<Order>, OrderLookupError> {
+        let mut first = order.clone();
+        while let Some(origin) = first.split_origin() {
+            first = self.by_number(origin.number).await?;
+        }
+        let (mut parts, mut unvisited) = (Vec::new(), vec![first]);
+        while let Some(part) = unvisited.pop() {
+            // A second order is placed before the first one records that.
+            let later = part.later_order().map(|_| part.later_id());
+            for id in later.into_iter().chain((!part.split_lines().is_empty()).then(|| part.split_id())) {
+                match self.orders.order(id).await {
+                    Ok(receipt) => unvisited.push(receipt.order),
+                    Err(OrderLookupError::Unknown) => (),
+                    Err(error @ OrderLookupError::Unreachable) => return Err(error),
+                }
+            }
+            parts.extend((part.id != order.id).then_some(part));
+        }
+        Ok(parts)
     }
 
     /// Returns orders of this customer, latest first: at most `limit` after `after`.

@@ -80,11 +80,11 @@ pub struct ShopConfig {
     pub currency: Option<String>,
     /// The file that lists the replicas; `None` if it is not read again.
     pub env_cfg: Option<PathBuf>,
-    /// The file with the sign-outs at the desk; `None` if a restart ends all desk sessions.
-    pub sign_outs: Option<PathBuf>,
+    /// The folder for what the frontend remembers; `None` if a restart forgets it, and ends all desk sessions.
+    pub own_folder: Option<PathBuf>,
     /// The shop's public address, if the operator has named one.
     pub url: Option<String>,
-    /// Whether the defaults are those for the internet.
+    /// Whether the operator has made the shop public.
     pub is_public: bool,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
@@ -109,8 +109,11 @@ impl Shop {
         let secret = secrets.names.expose();
         let browse = Browse::new(Arc::clone(cache), Arc::clone(catalogs));
         let currency = Arc::new(Currency::new(catalogs.fleet().clone(), caller.clone(), config.currency));
-        let deployment = Deployment { url: config.url.unwrap_or_default(), is_public: config.is_public, is_rehearsal };
-        let settings = Arc::new(SettingsStore::new(store, secret, Arc::clone(&currency), deployment));
+        let deployment =
+            Deployment { url: config.url.unwrap_or_default(), has_public_url: config.is_public, is_rehearsal };
+        let own_file = |name| config.own_folder.as_ref().map(|folder| folder.join(name));
+        let access_file = own_file("access.json");
+        let settings = Arc::new(SettingsStore::new(store, secret, Arc::clone(&currency), deployment, access_file));
         let sourcing = Sourcing::new(Arc::clone(&settings));
         let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
         // All frontends have to name the same address to the provider.
@@ -167,7 +170,8 @@ impl Shop {
         };
         let contexts = Contexts::new(secrets.signing.expose());
         let census = Census::new(caller.clone(), config.env_cfg);
-        let sign_outs = SignOuts::open(config.name.clone(), config.frontends, config.sign_outs, caller, census.clone());
+        let sign_outs =
+            SignOuts::open(config.name.clone(), config.frontends, own_file("sign-outs.json"), caller, census.clone());
         let members = if secrets.encrypt { config.members } else { Vec::new() };
         let health = ReplicaHealth::new(config.name.clone(), members, clients.clone());
         let till = Till::new(counter.clone(), store);
@@ -252,7 +256,7 @@ fn people_services(
     sign_outs: SignOuts,
 ) -> PeopleServices {
     PeopleServices {
-        accounts: Accounts::new(store, secrets.names.expose()),
+        accounts: Accounts::new(store, settings, secrets.names.expose()),
         staff: StaffSessions::new(secrets, readiness.clone(), sign_outs),
         subscribers: Subscribers::new(store, settings, secrets.names.expose()),
         signer: Signer::new(secrets.signing.expose()),

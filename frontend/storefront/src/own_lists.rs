@@ -18,8 +18,19 @@ use web::visitor;
 pub(crate) struct Change {
     /// Lists to remember.
     pub(crate) add: Vec<Uuid>,
+    /// Lists to remember as the visitor's own, because the visitor has just made them.
+    pub(crate) made: Vec<Uuid>,
     /// Lists to forget.
     pub(crate) remove: Vec<Uuid>,
+}
+
+impl Change {
+    fn apply(&self, mut cookie: ListCookie) -> ListCookie {
+        cookie.remove(&self.remove);
+        self.add.iter().for_each(|list| cookie.add(*list));
+        self.made.iter().for_each(|list| cookie.add_made(*list));
+        cookie
+    }
 }
 
 /// Returns the lists of the visitor.
@@ -61,12 +72,19 @@ pub(crate) async fn change(shop: &Shop, request: &HttpRequest, change: &Change) 
     }
 }
 
-/// Remembers a list that the visitor opens. If the account can't be changed now, the cookie keeps the list until the next
-/// change.
+/// Remembers a list that the visitor opens.
 pub(crate) async fn remember(shop: &Shop, request: &HttpRequest, list: Uuid) -> Changed {
-    let opened = Change { add: vec![list], remove: Vec::new() };
-    let changed = change(shop, request, &opened).await;
-    changed.unwrap_or_else(|_| of_guest(shop, request, &opened))
+    change_or_defer(shop, request, &Change { add: vec![list], ..Change::default() }).await
+}
+
+/// Remembers a list that the visitor has just made. Only such a list is emptied when their account is deleted.
+pub(crate) async fn remember_made(shop: &Shop, request: &HttpRequest, list: Uuid) -> Changed {
+    change_or_defer(shop, request, &Change { made: vec![list], ..Change::default() }).await
+}
+
+/// If the account can't be changed now, the cookie keeps the lists until the next change.
+async fn change_or_defer(shop: &Shop, request: &HttpRequest, lists: &Change) -> Changed {
+    change(shop, request, lists).await.unwrap_or_else(|_| of_guest(shop, request, lists))
 }
 
 /// Adds a guest's lists to the account to which they have just signed in. Lists that can't be added now are added when the
@@ -91,19 +109,15 @@ pub(crate) fn in_cookie(shop: &Shop, request: &HttpRequest) -> ListCookie {
 
 fn of_guest(shop: &Shop, request: &HttpRequest, change: &Change) -> Changed {
     let before = in_cookie(shop, request);
-    let mut now = before.clone();
-    now.remove(&change.remove);
-    change.add.iter().for_each(|list| now.add(*list));
-    changed_cookie(shop, request, &before, &now)
+    changed_cookie(shop, request, &before, &change.apply(before.clone()))
 }
 
 /// Changes the lists in the account and moves those in the cookie to it. The cookie keeps the lists for which the account has
 /// no room.
 async fn of_member(shop: &Shop, request: &HttpRequest, member: &Member, change: &Change) -> Result<Changed, ListError> {
     let before = in_cookie(shop, request);
-    let mut now = before.clone();
-    now.remove(&change.remove);
-    change.add.iter().for_each(|list| now.add(*list));
+    let mut now = change.apply(before.clone());
+    shop.buying.lists.add_made_lists(member.account, now.made_lists()).await?;
     let there = shop.buying.lists.change_of_account(member.account, now.lists(), &change.remove).await?;
     now.remove(&there);
     Ok(changed_cookie(shop, request, &before, &now))

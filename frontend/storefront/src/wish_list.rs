@@ -40,7 +40,7 @@ pub(crate) async fn remember(
     }
     let cookie = Cookie::build(COOKIE, mark(list)).path("/").max_age(LIFETIME);
     let cookie = cookie.http_only(true).same_site(SameSite::Lax).secure(visitor::is_https(request)).finish();
-    Ok(visitor::with_cookie(own_lists::remember(shop, request, list).await.answered(answer), &cookie))
+    Ok(visitor::with_cookie(own_lists::remember_made(shop, request, list).await.answered(answer), &cookie))
 }
 
 /// Brings a guest's saved books into the account to which they have just signed in. If that fails, the guest's list is still

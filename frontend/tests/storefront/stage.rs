@@ -165,7 +165,7 @@ impl Stage {
             share_database: false,
             trusted_proxies: cluster::TrustedProxies::default(),
             env_cfg: None,
-            sign_outs: None,
+            own_folder: None,
             paths: cluster::Paths::new(dir.path()),
         };
         let client = web_client::plain().redirect(reqwest::redirect::Policy::none()).build().expect("a client");

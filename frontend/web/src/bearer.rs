@@ -14,7 +14,8 @@ use shop::people::accounts::tokens::{self, TokenRole};
 const OPERATOR: &str = "Operator (API)";
 pub const NO_TOKEN: &str =
     "A token is required. Send Authorization: Bearer followed by an API token from /desk/tokens.";
-const WRONG_TOKEN: &str = "This token is wrong or was revoked. A new one works after a few seconds.";
+const WRONG_TOKEN: &str = "This token is wrong or was revoked, or it ended with the account of its administrator; see /desk/tokens. \
+    A new one works after a few seconds.";
 const NO_CORRECTIONS: &str =
     "This token is not allowed to correct invoices. Create one with that permission at /desk/tokens.";
 pub const ONLY_READS: &str = "This token can only read orders. Create one that can sell and pack at /desk/tokens.";

@@ -251,6 +251,7 @@ fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> TitledT
         (404, ProblemKind::NoLongerSold) => failures.no_longer_sold(),
         (404, _) => failures.page_not_found(),
         (405, _) => failures.method_not_allowed(),
+        (410, ProblemKind::LinkReplaced) => failures.link_replaced(),
         (410, _) => failures.gone(),
         (413, _) => failures.too_large(),
         (415, _) => failures.unsupported_format(),

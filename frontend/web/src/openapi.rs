@@ -106,7 +106,7 @@ fn parameter(
 
 /// The header `Idempotency-Key`.
 pub fn key() -> Parameter {
-    let description = "Identifies a purchase, so that a retry does not buy twice. If you omit it, the shop generates a key and returns it. Use a random value such as a UUID and keep it secret: without a session cookie, any client with the key and the same basket gets the order.";
+    let description = "Identifies a purchase, so that a retry does not buy twice. If you omit it, the shop generates a key and returns it. Use a random value such as a UUID. A key returns its order only for the same books, customer and terms. Each session and each API token has its own keys.";
     let (schema, example) = (reference::<IdempotencyKey>(), "3f6d2f0e-7c1b-4e55-9a38-2b0d6a4f9c11");
     parameter("Idempotency-Key", ParameterIn::Header, schema, description, example).required(Required::False).build()
 }

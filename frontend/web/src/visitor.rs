@@ -17,7 +17,6 @@ use session::{COOKIE, Member, Seen, Session, Signer};
 use shop::buying::cart::CartMerge;
 use shop::{ObjectsError, Shop};
 use std::net::{IpAddr, Ipv4Addr};
-use std::sync::Arc;
 use text::{Language, Texts};
 
 /// Returns the session in the request's cookie, if the signature is valid.
@@ -126,7 +125,7 @@ pub fn limit_orders(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimite
 /// the proxy names.
 pub fn address(request: &HttpRequest) -> Address {
     let ip = visitor_ip(request).unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED));
-    if shared_addresses(request).is_some_and(|addresses| addresses.is_shared(request)) {
+    if SharedAddresses::if_public(request).is_some_and(|addresses| addresses.is_shared(request)) {
         Address::Shared(ip)
     } else {
         Address::Own(network(ip))
@@ -135,7 +134,7 @@ pub fn address(request: &HttpRequest) -> Address {
 
 /// Returns the address by which a purchase is limited; `None` in a shop that is not public, and for a program with a token.
 pub async fn limited_buyer(request: &HttpRequest) -> Option<Address> {
-    shared_addresses(request)?;
+    SharedAddresses::if_public(request)?;
     guesser(request).await
 }
 
@@ -146,14 +145,9 @@ pub async fn guesser(request: &HttpRequest) -> Option<Address> {
 
 /// Notices a proxy that is not trusted, by a request of staff that has come through it.
 pub fn learn_from_staff(request: &HttpRequest) {
-    if let Some(addresses) = shared_addresses(request) {
+    if let Some(addresses) = SharedAddresses::if_public(request) {
         addresses.learn_from_staff(request);
     }
-}
-
-/// Only a public shop has them.
-fn shared_addresses(request: &HttpRequest) -> Option<&Arc<SharedAddresses>> {
-    request.app_data()
 }
 
 /// Returns the versions that the visitor has seen; none for a visitor without a session.

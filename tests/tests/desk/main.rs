@@ -32,6 +32,7 @@ mod own_pages;
 mod page_text;
 mod paid_preorders;
 mod person;
+mod personal_data;
 mod preorders;
 mod real_catalogues;
 mod reports;

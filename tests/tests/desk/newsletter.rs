@@ -78,6 +78,27 @@ async fn an_address_is_listed_only_between_its_confirmation_and_its_removal() {
 }
 
 #[tokio::test]
+async fn a_used_link_does_not_subscribe_a_removed_address_again() {
+    let service = start().await;
+    let visitor = service.shop.customer();
+    signs_up(&service, ADA).await;
+    let used = link(&service, ADA).await;
+    visitor.posts(&used, &[]).await.has_status(200);
+    service.posts(DESK, &[("what", "remove"), ("email", ADA)]).await.has_status(200);
+    visitor.posts(&used, &[]).await.has_status(404).has_text(&["Enter your address to get a new one"]);
+    assert_eq!(listed(&service).await, [""; 0]);
+
+    signs_up(&service, ADA).await;
+    let second = tests::wait_until(tests::service::TASK_TIMEOUT, "the second mail", async || {
+        service.smtp.mails().get(1).map(|mail| text_and_files(mail).0).ok_or_else(String::new)
+    })
+    .await;
+    let origin = service.shop.url("frontend");
+    visitor.posts(second.lines().find_map(|line| line.strip_prefix(&origin)).expect("a link"), &[]).await;
+    assert_eq!(listed(&service).await, ["ada@example.org website"]);
+}
+
+#[tokio::test]
 async fn a_tick_at_the_checkout_is_confirmed_and_found_by_a_data_request() {
     let service = start().await;
     for (email, tick) in [("bob@example.org", ""), (ADA, "yes")] {

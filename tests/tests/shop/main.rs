@@ -44,6 +44,7 @@ mod operator;
 mod own_orders;
 mod pages;
 mod privacy;
+mod public_address;
 mod recipients;
 mod search;
 mod selling;

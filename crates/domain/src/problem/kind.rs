@@ -165,7 +165,7 @@ problem_kinds! {
     SoldOut = "sold-out",
     /// Fewer units are left than requested.
     NotEnough = "not-enough",
-    /// The idempotency key belongs to an order with another basket.
+    /// The idempotency key belongs to an order with another basket or another customer.
     OtherBasket = "other-basket",
     /// The remaining units belong to a replica that does not answer.
     HeldElsewhere = "held-elsewhere",
@@ -192,6 +192,8 @@ problem_kinds! {
 
     // Orders.
     NoSuchOrder = "no-such-order",
+    /// The order has a new link, because staff have corrected its e-mail address. Only pages use it.
+    LinkReplaced = "link-replaced",
     /// The replica has no customer data with this id.
     NoSuchCustomer = "no-such-customer",
     /// The order has no document with this number.

@@ -35,7 +35,7 @@ pub(super) fn of_setting(desk: &Desk, entries: &Entries, lock: Option<CurrencyLo
         Setting::DeliveryDays | Setting::DeliveryDaysAbroad if !settings.has_duty(Duty::DeliveryTime) => {
             return Vec::new();
         }
-        Setting::UnpaidCopies if !entries.deployment.is_public => return Vec::new(),
+        Setting::UnpaidCopies if !entries.is_public => return Vec::new(),
 
         Setting::Name | Setting::Email | Setting::Phone => plain.with_class("third"),
         Setting::Country => shop_fields::country_field(entries, texts),
@@ -59,7 +59,7 @@ pub(super) fn of_setting(desk: &Desk, entries: &Entries, lock: Option<CurrencyLo
         }
         Setting::OpenPurchases => {
             // Saving the page must not turn the default into a choice.
-            let default = if entries.deployment.is_public { WITH_TOKEN } else { EVERYONE };
+            let default = if entries.is_public { WITH_TOKEN } else { EVERYONE };
             let value = |choice| if choice == default && plain.value != choice { "" } else { choice };
             choice(&[(value(EVERYONE), words.for_everyone()), (value(WITH_TOKEN), words.with_token())])
         }

@@ -36,6 +36,7 @@ pub(super) struct Entries {
     pub(super) submission: Submission,
     pub(super) errors: Vec<SettingError>,
     pub(super) deployment: Deployment,
+    pub(super) is_public: bool,
     /// The section that was opened or sent.
     pub(super) section: Option<SettingsSection>,
 }
@@ -47,6 +48,7 @@ impl Entries {
             draft: shop.settings.draft(&SettingsForm::default()),
             submission: Submission::default(),
             deployment: shop.settings.current().deployment().clone(),
+            is_public: shop.settings.current().is_public(),
             errors: Vec::new(),
         }
     }

@@ -1,4 +1,4 @@
-//! What an administrator keeps without their account: the API tokens that they created, and the backups that they downloaded.
+//! What needs attention when an administrator leaves: their API tokens, which end, and the backups that they downloaded.
 
 use domain::OperatorName;
 use shop::Shop;
@@ -15,7 +15,7 @@ pub(super) struct Leftovers {
 
 impl Leftovers {
     pub(super) async fn load(shop: &Shop, name: OperatorName) -> Self {
-        let tokens = tokens::all(shop).into_iter().filter(|token| is_same_name(&token.created_by, &name)).collect();
+        let tokens = tokens::all(shop).into_iter().filter(|token| is_same_name(token.owner(), &name)).collect();
         let downloads = shop.changes.downloads().await.ok();
         let downloads =
             downloads.map(|all| all.into_iter().filter(|download| is_same_name(&download.by, &name)).collect());

@@ -1,4 +1,4 @@
-//! `/desk/tokens`: creates and revokes API tokens.
+//! `/desk/tokens`: creates, takes over and revokes API tokens.
 
 use super::SaveError;
 use actix_web::HttpResponse;
@@ -7,7 +7,9 @@ use askama::Template;
 use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::page::{DeskFrame, PageResult, Section};
 use desk::sign_in::{FormError, parse_name};
+use domain::OperatorName;
 use serde::Deserialize;
+use shop::people::accounts::staff::{is_former_administrator, is_same_name};
 use shop::people::accounts::tokens::{self, ApiToken, MAX_NAME_LENGTH, MAX_TOKENS, TokenRole};
 use uuid::Uuid;
 use web::page::{private_page, see_other};
@@ -17,6 +19,9 @@ use web::page::{private_page, see_other};
 struct TokensPage<'a> {
     frame: DeskFrame,
     tokens: Vec<ApiToken>,
+    /// The ids of the tokens whose owner has left.
+    ended: Vec<Uuid>,
+    reader: OperatorName,
     form: &'a TokenForm,
     /// The token that this request has created.
     created: Option<CreatedToken<'a>>,
@@ -31,9 +36,12 @@ struct CreatedToken<'a> {
 
 impl<'a> TokensPage<'a> {
     fn new(desk: &Desk, form: &'a TokenForm) -> Self {
+        let (tokens, table) = (tokens::all(&desk.shop), desk.shop.settings.contents().unwrap_or_default());
         Self {
             frame: desk.frame(Section::Settings, desk.texts.desk_access().tokens()),
-            tokens: tokens::all(&desk.shop),
+            ended: tokens.iter().filter(|token| token.has_ended(&table)).map(|token| token.id).collect(),
+            tokens,
+            reader: desk.who().clone(),
             form,
             created: None,
             done: None,
@@ -43,7 +51,17 @@ impl<'a> TokensPage<'a> {
 
     fn origin(&self, token: &ApiToken) -> String {
         let day = self.frame.texts.day(self.frame.shop.zone().day(token.created_ms));
-        self.frame.texts.desk_access().token_created(day, &token.created_by)
+        let words = self.frame.texts.desk_access();
+        let created = words.token_created(day, &token.created_by);
+        token.taken_over_by.iter().fold(created, |created, owner| words.token_taken_over_by(created, owner))
+    }
+
+    fn has_ended(&self, token: &ApiToken) -> bool {
+        self.ended.contains(&token.id)
+    }
+
+    fn is_own(&self, token: &ApiToken) -> bool {
+        is_same_name(token.owner(), &self.reader)
     }
 }
 
@@ -53,6 +71,7 @@ pub(crate) struct TokenForm {
     name: String,
     role: Option<TokenRole>,
     revoke: Option<Uuid>,
+    take_over: Option<Uuid>,
 }
 
 impl TokenForm {
@@ -63,16 +82,29 @@ impl TokenForm {
 
 pub(crate) async fn show(Administrator(desk): Administrator) -> HttpResponse {
     desk.shop.settings.refresh().await;
-    let done = (desk.request.query_string() == "revoked").then(|| desk.texts.desk_access().token_revoked());
+    let done = match desk.request.query_string() {
+        "revoked" => Some(desk.texts.desk_access().token_revoked()),
+        "taken-over" => Some(desk.texts.desk_access().token_taken_over()),
+        _ => None,
+    };
     private_page(StatusCode::OK, &TokensPage { done, ..TokensPage::new(&desk, &TokenForm::default()) })
 }
 
-/// Creates or revokes a token. A new secret is in the response itself, because it is stored nowhere.
+/// Creates, takes over or revokes a token. A new secret is in the response itself, because it is stored nowhere.
 pub(crate) async fn change(AdministratorForm(desk, form): AdministratorForm<TokenForm>) -> PageResult {
     if let Some(id) = form.revoke {
         tokens::revoke(&desk.shop, id, desk.who()).await?;
         tracing::info!(operator = desk.session.name(), who = %desk.who(), %id, "an API token was revoked");
         return Ok(see_other("/desk/tokens?revoked"));
+    }
+    // With the operator's token, a person can sign in under any name. Tokens under this one would end at once.
+    if is_former_administrator(&desk.shop.settings.contents().unwrap_or_default(), desk.who()) {
+        let error = FormError::new("", desk.texts.desk_access().former_owner(desk.who()));
+        return Ok(private_page(StatusCode::CONFLICT, &TokensPage { error, ..TokensPage::new(&desk, &form) }));
+    }
+    if let Some(id) = form.take_over {
+        let exists = tokens::take_over(&desk.shop, id, desk.who()).await?;
+        return Ok(see_other(if exists { "/desk/tokens?taken-over" } else { "/desk/tokens?revoked" }));
     }
     Ok(match create(&desk, &form).await {
         Ok(secret) => {

@@ -103,7 +103,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     let page = BlockedSendersPage {
         frame: desk.frame(Section::Orders, texts.desk_fakes().fake_orders()),
         notice: tally.or_else(|| unblocked.then(|| Notice::done(texts.desk_fakes().unblocked()))),
-        senders: settings.deployment().is_public.then_some(senders),
+        senders: settings.is_public().then_some(senders),
         back: ListQuery::parse(texts, &back)?,
     };
     ok_page(&page)

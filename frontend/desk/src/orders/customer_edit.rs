@@ -198,13 +198,19 @@ async fn page(desk: &Desk, subject: &Subject, form: &CustomerForm, errors: Vec<E
         Some(_) => form.contact_fields_with(EmailRule::for_edit(&subject.customer), texts, hints, &errors),
         None => Fields::new(texts, vec![form.email_field(texts, hint)], &errors),
     };
+    let card_note = (!order.cards().is_empty()).then(|| texts.desk_customers().card_was_mailed().to_owned());
     let original = desk.shop.orders.original_customer(order).await;
     CustomerEditPage {
         frame: desk.frame(Section::Orders, &title),
         title,
         href: href(order),
         number: order.number.short(),
-        notes: subject.notes(texts).into_iter().chain(super::split::other_part_note(texts, order)).collect(),
+        notes: subject
+            .notes(texts)
+            .into_iter()
+            .chain(super::split::other_part_note(texts, order))
+            .chain(card_note)
+            .collect(),
         shown_number: order.customer_edit_number(),
         confirmed_email: form.email_to_confirm(&errors).into(),
         contact: contact.without_autocomplete(),

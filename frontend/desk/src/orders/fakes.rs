@@ -185,7 +185,7 @@ pub(super) async fn can_block_sender(shop: &Shop, order: &Order) -> bool {
 }
 
 fn can_block(shop: &Shop) -> bool {
-    shop.settings.current().deployment().is_public && shop.buying.carts.are_enabled()
+    shop.settings.current().is_public() && shop.buying.carts.are_enabled()
 }
 
 /// Groups orders by their network address, so that a real customer among the fakes stands out. The largest group comes last.

@@ -168,6 +168,7 @@ pub(crate) async fn submit(AdministratorForm(desk, form): AdministratorForm<Pair
         page.warnings.extend((!found.orders.is_empty()).then(|| words.others_remain().into()));
     } else {
         page.question = Some(Question::Orders);
+        let orders = with_other_parts(shop, orders).await?;
         found.certain = orders.iter().filter(|order| is_completed(order)).map(|order| order.number).collect();
         page.warnings.extend(
             order_numbers(orders.iter().filter(|order| !is_completed(order))).map(|numbers| words.still_open(numbers)),
@@ -178,6 +179,21 @@ pub(crate) async fn submit(AdministratorForm(desk, form): AdministratorForm<Pair
         found.orders = listed.buffered(CONCURRENCY).collect().await;
     }
     Ok(page.show(&desk, found, StatusCode::OK).await)
+}
+
+/// Adds the other parts of split orders, unless their data are erased already.
+async fn with_other_parts(shop: &Shop, mut orders: Vec<Order>) -> Result<Vec<Order>, Problem> {
+    let parts: Vec<Vec<Order>> = stream::iter(&orders)
+        .map(|order| shop.order_reader.other_parts(order))
+        .buffered(CONCURRENCY)
+        .try_collect()
+        .await?;
+    for part in parts.into_iter().flatten() {
+        if !part.has_event(&EventKind::Erased) && orders.iter().all(|order| order.id != part.id) {
+            orders.push(part);
+        }
+    }
+    Ok(orders)
 }
 
 /// The text is for reading, and ends with the complete record.
@@ -250,7 +266,9 @@ pub(super) async fn other_orders(desk: &Desk, order: &Order) -> Option<String> {
         .of_person(&format!("#{}", order.number.short()))
         .await
         .unwrap_or(PersonOrders { stale: true, ..PersonOrders::default() });
-    let numbers = order_numbers(found.orders.values().map(|listed| &listed.order).filter(|other| other.id != order.id));
+    let parts = desk.shop.order_reader.other_parts(order).await.unwrap_or_default();
+    let is_separate = |other: &&Order| parts.iter().chain([order]).all(|part| part.id != other.id);
+    let numbers = order_numbers(found.orders.values().map(|listed| &listed.order).filter(is_separate));
     numbers
         .map(|numbers| desk.texts.desk_person().also_in(numbers))
         .or_else(|| found.stale.then(|| desk.texts.desk_person().others_unknown().into()))

@@ -2,6 +2,7 @@
 
 use super::badges::{Badge, handover, short_day, state_badge};
 use super::detail::show_result;
+use super::order_numbers;
 use super::outcome::Done;
 use super::person::other_orders;
 use super::question::ask;
@@ -10,6 +11,7 @@ use crate::access::{Administrator, AdministratorForm, Desk};
 use crate::icons::Icon;
 use crate::page::{HintedButton, PageResult};
 use actix_web::web::Path;
+use domain::Problem;
 use domain::customer::Customer;
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::MailDetail;
@@ -195,11 +197,17 @@ pub(super) fn refused_mail(texts: Texts, mail: Mail, detail: &MailDetail) -> Str
 pub(crate) async fn confirm(Administrator(desk): Administrator, number: Path<String>) -> PageResult {
     let texts = desk.texts;
     let order = load(&desk.shop, &number).await?;
-    let warning = (!order_rules::tasks::is_completed(&order)).then(|| texts.desk_orders().erase_open().into());
+    let parts = desk.shop.order_reader.other_parts(&order).await.map_err(Problem::from)?;
+    let is_open = |order: &&Order| !order_rules::tasks::is_completed(order);
+    let warning = is_open(&&order).then(|| texts.desk_orders().erase_open().into());
+    let split = order_numbers(parts.iter()).map(|numbers| texts.desk_person().erases_other_parts(numbers));
+    let open_parts = order_numbers(parts.iter().filter(is_open)).map(|numbers| texts.desk_person().open_parts(numbers));
     let dialog = Dialog {
         paragraphs: warning
             .into_iter()
             .chain([texts.desk_orders().erase_effect().into()])
+            .chain(split)
+            .chain(open_parts)
             .chain(other_orders(&desk, &order).await)
             .collect(),
         hidden: vec![("token", desk.shop.people.staff.gate.form_token(&desk.session))],
@@ -217,6 +225,6 @@ pub(crate) async fn confirm(Administrator(desk): Administrator, number: Path<Str
 pub(crate) async fn erase(AdministratorForm(desk, _): AdministratorForm, number: Path<String>) -> PageResult {
     let order = load(&desk.shop, &number).await?;
     let done = if other_orders(&desk, &order).await.is_some() { Done::ErasedOne } else { Done::Erased };
-    let result = desk.shop.orders.erase_customer(&order, desk.who()).await;
+    let result = desk.shop.orders.erase_customer_of_all_parts(&order, desk.who()).await;
     show_result(&desk, &number, result.map(|()| order), done).await
 }

@@ -8,7 +8,7 @@ use domain::Problem;
 /// # Errors
 /// 503 if the replicas can't tell now.
 pub async fn is_sample_shop(shop: &Shop) -> Result<bool, Problem> {
-    if shop.settings.current().deployment().is_public || shop.settings.is_set_up().await? {
+    if shop.settings.current().is_public() || shop.settings.is_set_up().await? {
         return Ok(false);
     }
     shop.stock.inventory.has_only_samples().await

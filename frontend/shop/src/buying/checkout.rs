@@ -13,10 +13,12 @@
 mod gift_card;
 mod later;
 mod limits;
+mod repeat;
 mod total;
 
 pub use crate::stock::queues::Outage;
 pub use gift_card::CardPurchase;
+pub use repeat::other_order;
 pub use tier_clients::orders::PurchaseError;
 pub use total::order_totals;
 
@@ -151,7 +153,7 @@ impl Checkout {
     }
 
     /// Buys the whole basket or nothing. Records the books' new states in `seen`, so that this customer isn't shown
-    /// older ones afterwards.
+    /// older ones afterwards. A key that has made an order returns it only to the same customer.
     ///
     /// # Errors
     /// [`PurchaseError`] says whether the purchase may have succeeded.
@@ -159,7 +161,12 @@ impl Checkout {
         let order = OrderId::from_key(self.shop, &purchase.buyer, &purchase.key);
         let request = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
         let request = Purchase { quote: purchase.quote.clone(), ..request };
-        self.buy_with_id(request, purchase.recipient.as_ref(), purchase.from, seen).await
+        let bought = self.buy_with_id(request, purchase.recipient.as_ref(), purchase.from, seen).await?;
+        if bought.customer.is_none() {
+            let customer = purchase.recipient.as_ref().map(|recipient| &recipient.customer);
+            self.check_same_customer(&bought.receipt.order, customer).await?;
+        }
+        Ok(bought)
     }
 
     /// Returns which of these lines would have to wait for a catalog that does not respond.
@@ -334,18 +341,24 @@ impl Checkout {
         Ok(self.receipt_of_key(buyer, key).await?.map(|receipt| receipt.order))
     }
 
-    /// Returns the result of an earlier purchase of this basket with this key, without sending it again.
+    /// Returns the order that this key has made, if any, without sending the purchase again.
+    ///
+    /// # Errors
+    /// [`Refused::OtherBasket`] if that order has other books or another customer.
     pub async fn earlier_purchase(
         &self,
         buyer: &Buyer,
         key: &IdempotencyKey,
         basket: &Basket,
+        customer: Option<&Customer>,
     ) -> Result<Option<Bought>, PurchaseError> {
-        let has_basket = |receipt: &Receipt| {
-            let lines = receipt.order.lines.iter().map(|line| Line { item: line.item, quantity: line.quantity });
-            lines.eq(basket.lines().iter().copied())
-        };
-        Ok(self.receipt_of_key(buyer, key).await?.filter(has_basket).map(Bought::from))
+        let Some(receipt) = self.receipt_of_key(buyer, key).await? else { return Ok(None) };
+        let lines = receipt.order.lines.iter().map(|line| Line { item: line.item, quantity: line.quantity });
+        if !lines.eq(basket.lines().iter().copied()) {
+            return Err(other_order(&receipt.order));
+        }
+        self.check_same_customer(&receipt.order, customer).await?;
+        Ok(Some(receipt.into()))
     }
 
     async fn receipt_of_key(&self, buyer: &Buyer, key: &IdempotencyKey) -> Result<Option<Receipt>, PurchaseError> {

@@ -9,7 +9,7 @@ mod stock;
 pub use earmarks::{DeliveredTitle, Earmark, EarmarkOutcome};
 pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 
-use super::checkout::{Checkout, KeyedPurchase, PurchaseError};
+use super::checkout::{Bought, Checkout, KeyedPurchase, PurchaseError, other_order};
 use crate::books::browse::Book;
 use crate::common::derived_key;
 use crate::order_reader::listing::{HandoverFilter, ListedOrder, OrderFilter, Page, Tab};
@@ -19,7 +19,7 @@ use crate::stock::inventory::Inventory;
 use crate::stock::on_order::OnOrder;
 use domain::event::Return;
 use domain::offers::StockedOffer;
-use domain::order::Order;
+use domain::order::{Order, Receipt};
 use domain::sale::{Basket, Line, QuoteLine, Refused};
 use domain::{
     Buyer, Fulfilment, IdempotencyKey, ItemId, MINUTE_MS, Money, OperatorName, OrderId, Problem, ProblemKind, Quantity,
@@ -243,6 +243,7 @@ impl Counter {
         let mut seen = Seen::default();
         let quote = self.checkout.confirm(&basket, Some(&recipient), Some(total_cents), &seen).await;
         let is_as_shown = quote.is_some();
+        let payment = recipient.customer.payment;
         let buyer = PHONE.parse().unwrap_or_else(|_| unreachable!("the name is short and visible"));
         let purchase = KeyedPurchase {
             basket,
@@ -256,7 +257,11 @@ impl Counter {
         if !is_as_shown && !self.checkout.has_order(&purchase).await? {
             return Ok(None);
         }
-        Ok(Some(self.checkout.buy(&purchase, &mut seen).await?.receipt.order))
+        let Bought { receipt: Receipt { order, .. }, customer } = self.checkout.buy(&purchase, &mut seen).await?;
+        // Another tab may have placed this list with another discount, delivery rate or way to pay.
+        let has_same_terms =
+            order.first_total_cents() == total_cents && order.terms.as_ref().map(|terms| terms.payment) == payment;
+        if customer.is_some() || has_same_terms { Ok(Some(order)) } else { Err(other_order(&order)) }
     }
 }
 

@@ -208,7 +208,7 @@ pub(crate) fn order_mail(
     let appendices =
         terms.map(|page| (settings.page_title(page, texts), legal_text::paragraphs(settings.text(page)))).collect();
     let subject = texts.mails().subject_with_order(subject, order.number.short());
-    let draft = Draft::new(settings, texts, &subject, Link::new(format!("/orders/{}", order.id), button));
+    let draft = Draft::new(settings, texts, &subject, Link::new(order.page_path(), button));
     let tracking_link = tracking(order, mail).and_then(Tracking::link);
     let second_link = tracking_link.map(|href| Link::new(href, texts.order_page().follow_parcel()));
     let id = message_id(&serde_json::json!([order.id, mail]));
@@ -379,7 +379,7 @@ pub(super) fn attachments(
     let line = |document: &Document| {
         let title = document_text::title(texts, document);
         if without_file.contains(&document.index) {
-            let link = settings.link(&format!("/orders/{}/documents/{}", order.id, document.number()));
+            let link = settings.link(&format!("{}/documents/{}", order.page_path(), document.number()));
             texts.documents().open_instead(title, link)
         } else {
             texts.mails().attached(title)

@@ -36,6 +36,14 @@ impl OrderService {
         Ok(())
     }
 
+    /// Like [`Self::erase_customer`], for all parts of a split order.
+    pub async fn erase_customer_of_all_parts(&self, order: &Order, by: &OperatorName) -> Result<(), Problem> {
+        for part in self.reader.other_parts(order).await?.iter().chain([order]) {
+            self.erase_customer(part, by).await?;
+        }
+        Ok(())
+    }
+
     /// Returns everything that the shop stores about an order, in the form of the JSON API.
     pub(crate) async fn export_order(&self, receipt: &Receipt) -> Result<Value, Problem> {
         let order = &receipt.order;
@@ -80,6 +88,7 @@ impl OrderService {
             exported["notes_of_staff"] = notes.into();
         }
         let mut secrets = vec![receipt.order.id.to_string()];
+        secrets.extend(receipt.order.link_secret().map(|secret| secret.to_string()));
         secrets.extend(receipt.order.payment_events().filter_map(|event| match event {
             PaymentEvent::Opened(page) => page.url.clone(),
             _ => None,

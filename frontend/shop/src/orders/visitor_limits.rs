@@ -119,7 +119,7 @@ impl VisitorLimits {
 
     /// Counts a mail that a visitor of a public shop asks for without an order, such as the link for a new password.
     pub async fn take_recipient(&self, from: Address, to: &Email) -> Result<(), VisitorLimit> {
-        let is_public = self.reader.settings.current().deployment().is_public;
+        let is_public = self.reader.settings.current().is_public();
         let Some(network) = self.network_code(from).filter(|_| is_public) else { return Ok(()) };
         if self.is_blocked(Some(network)) {
             return Err(VisitorLimit::Blocked);

@@ -12,7 +12,7 @@ use crate::people::customers::email;
 use domain::account::Email;
 use domain::customer::Customer;
 use domain::order::Order;
-use domain::{OrderId, OrderNumber, Problem};
+use domain::{OrderNumber, Problem};
 use mail::Letter;
 use serve::clock;
 use session::rate_limiter::Address;
@@ -34,8 +34,8 @@ pub struct GuestDetails {
 pub enum LinkOutcome {
     /// If there is such an order, its link is mailed.
     Mailed,
-    /// The shop sends no mails, and this order matches.
-    Found(OrderId),
+    /// The shop sends no mails, and the order with this path matches.
+    Found(String),
     /// The shop sends no mails, and no order matches.
     NotFound,
 }
@@ -64,7 +64,7 @@ impl OrderService {
         let found = self.find(details).await?;
         if settings.sender().is_none() {
             let named = found.filter(|found| found.has_name(&details.name));
-            return Ok(named.map_or(LinkOutcome::NotFound, |found| LinkOutcome::Found(found.order.id)));
+            return Ok(named.map_or(LinkOutcome::NotFound, |found| LinkOutcome::Found(found.order.page_path())));
         }
         self.mailer.limit_link_mail(&details.email, details.from)?;
         if let Some(found) = found {
@@ -156,7 +156,7 @@ fn order_link_mail(
     paragraph: &str,
 ) -> Letter {
     let subject = texts.mails().subject_with_order(subject, found.order.number.short());
-    let link = Link::new(format!("/orders/{}", found.order.id), texts.mails().order_link());
+    let link = Link::new(found.order.page_path(), texts.mails().order_link());
     let draft = Draft::new(settings, texts, &subject, link);
     Draft { paragraphs: vec![paragraph.into()], ..draft }.letter(&found.mailbox)
 }

@@ -23,11 +23,13 @@ use directory::Directory;
 use domain::account::{Credentials, Email, NewPassword, Password, Visitor};
 use domain::{Problem, ProblemKind};
 use moka::sync::Cache;
-use password::{Busy, Passwords};
+use password::{Busy, Passwords, StoredPassword};
 use record::Record;
 use serve::{ClassicRefusal, clock, task};
 use session::Member;
 use session::rate_limiter::{Address, GuessLimiter, RateLimited};
+use settings::SettingsStore;
+use std::sync::Arc;
 use std::time::Duration;
 use store::{Contents, Edit, ObjectsError, Store, StoreError};
 use uuid::Uuid;
@@ -60,6 +62,8 @@ pub enum AccountError {
     /// The address has no account, or the password is wrong. The error does not say which.
     #[error("the address or the password is wrong")]
     Wrong,
+    #[error("the new password is too easy to guess")]
+    CommonPassword,
     /// The visitor is not signed in.
     #[error("the visitor is not signed in")]
     NotSignedIn,
@@ -112,6 +116,10 @@ impl From<AccountError> for Problem {
             AccountError::Wrong => {
                 Self::definite(401, ProblemKind::WrongPassword, "The email address or password is incorrect.")
             }
+            AccountError::CommonPassword => Self::invalid(
+                "password",
+                "This password is too easy to guess. Choose another, such as three unrelated words.",
+            ),
             AccountError::NotSignedIn => {
                 Self::definite(401, ProblemKind::NotSignedIn, "You are not signed in; sign in first.")
             }
@@ -139,6 +147,7 @@ impl From<AccountError> for Problem {
 
 pub struct Accounts {
     store: Store,
+    settings: Arc<SettingsStore>,
     directory: Directory,
     fingerprint_key: [u8; 32],
     passwords: Passwords,
@@ -153,12 +162,13 @@ impl Accounts {
     ///
     /// # Panics
     /// Outside a tokio runtime.
-    pub(crate) fn new(store: &Store, token: &str) -> Self {
+    pub(crate) fn new(store: &Store, settings: &Arc<SettingsStore>, token: &str) -> Self {
         let key = |context| blake3::derive_key(context, token.as_bytes());
         let directory = Directory::new(store.clone(), key("bookend frontend account name v1"));
         task::spawn(directory.clone().add_references());
         Self {
             store: store.clone(),
+            settings: Arc::clone(settings),
             directory,
             fingerprint_key: key("bookend frontend account fingerprint v1"),
             passwords: Passwords::default(),
@@ -174,7 +184,7 @@ impl Accounts {
             return Err(AccountError::Taken);
         }
         let password = match password {
-            Some(password) => Some(self.passwords.hash(password).await?),
+            Some(password) => Some(self.hash_new_password(&email, password).await?),
             None => None,
         };
         // Take the time after hashing, which may have waited for its turn: an attempt expires soon after this time.
@@ -322,10 +332,19 @@ impl Accounts {
     }
 
     async fn store_password(&self, name: [u8; 32], account: Record, new: Password) -> Result<Member, AccountError> {
-        let kept = self.passwords.hash(new).await?;
+        let kept = self.hash_new_password(&account.email, new).await?;
         self.directory.table(name).change(|edit| record::set_password(edit, account.id, &kept)).await?;
         self.valid_sessions.invalidate(&name);
         Ok(self.member(name, &Record { password: Some(kept.clone()), ..account }))
+    }
+
+    /// Refuses a password that a stranger would guess from the address or the shop's name, or without either.
+    async fn hash_new_password(&self, email: &Email, password: Password) -> Result<StoredPassword, AccountError> {
+        let mailbox = email.as_str().split('@').next().unwrap_or_default();
+        if is_common_password(password.expose(), &[email.as_str(), mailbox, self.settings.current().name()]) {
+            return Err(AccountError::CommonPassword);
+        }
+        Ok(self.passwords.hash(password).await?)
     }
 
     fn member(&self, name: [u8; 32], account: &Record) -> Member {

@@ -27,6 +27,8 @@ const TABLES: u8 = 64;
 const CONCURRENCY: usize = 4;
 const LINK_LIFETIME_MS: u64 = WEEK_MS;
 const SUBSCRIBER: Kind<Subscriber> = Kind::json("", "json");
+/// When an address was removed, in Unix milliseconds, under its hash. It is kept while an earlier link may be valid.
+const REMOVAL: Kind<u64> = Kind::text("removed-", "at");
 
 /// The form in which a customer has asked for the newsletter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,9 +97,15 @@ impl Subscribers {
         is_link_valid(at_ms + LINK_LIFETIME_MS, LINK_LIFETIME_MS).then_some(SignUp { email, at_ms, form, language })
     }
 
-    /// Adds an address. One that is on the list already keeps its first consent.
-    pub async fn confirm(&self, sign_up: SignUp) -> Result<(), Problem> {
-        self.add(&Subscriber { sign_up, confirmed_ms: clock::now_ms() }).await
+    /// Adds an address, unless it was removed after this sign-up. Returns whether it is on the list. One that was there already
+    /// keeps its first consent.
+    pub async fn confirm(&self, sign_up: SignUp) -> Result<bool, Problem> {
+        let (table, key) = self.place(&sign_up.email);
+        let contents = table.certain().await?;
+        if contents.get(&REMOVAL, &key).is_some_and(|removed_ms| removed_ms >= sign_up.at_ms) {
+            return Ok(contents.has(&SUBSCRIBER, &key));
+        }
+        self.add(&Subscriber { sign_up, confirmed_ms: clock::now_ms() }).await.map(|()| true)
     }
 
     pub async fn find(&self, email: &Email) -> Result<Option<Subscriber>, Problem> {
@@ -122,8 +130,17 @@ impl Subscribers {
         let (table, key) = self.place(email);
         // A removal takes only what has been read.
         table.certain().await?;
-        let removed = table.change(|edit| edit.remove(&SUBSCRIBER, &key)).await?;
-        Ok(removed.map(|subscriber| self.seal(&subscriber)))
+        let remove = |edit: &mut Edit| {
+            for (other, removed_ms) in edit.all(&REMOVAL) {
+                if !is_link_valid(removed_ms + LINK_LIFETIME_MS, LINK_LIFETIME_MS) {
+                    edit.remove(&REMOVAL, &other);
+                }
+            }
+            let subscriber = edit.remove(&SUBSCRIBER, &key)?;
+            edit.put(&REMOVAL, &key, &clock::now_ms());
+            Some(subscriber)
+        };
+        Ok(table.change(remove).await?.map(|subscriber| self.seal(&subscriber)))
     }
 
     /// Undoes a removal. The code is signed, so that staff can't add an address without its consent.

@@ -59,7 +59,7 @@ pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> PageResult 
     let (texts, settings) = (visitor::texts(&request), shop.settings.current());
     let is_public = match settings.public_status() {
         PublicStatus::WithSamples => {
-            !settings.deployment().is_public && shop.stock.inventory.samples().await.is_ok_and(|samples| samples > 0)
+            !settings.is_public() && shop.stock.inventory.samples().await.is_ok_and(|samples| samples > 0)
         }
         PublicStatus::Always => true,
         PublicStatus::Never => false,

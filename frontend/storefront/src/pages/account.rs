@@ -160,6 +160,9 @@ async fn changed(
             let text = texts.accounts().wrong_password().to_owned();
             Err((StatusCode::UNAUTHORIZED, Error { field: "old", text }, None))
         }
+        Err(AccountError::CommonPassword) => {
+            Err((StatusCode::UNPROCESSABLE_ENTITY, Error::in_field("new", texts.accounts().common_password()), None))
+        }
         Err(error) => Err(describe_refusal(texts, error)),
     }
 }

@@ -189,7 +189,7 @@ pub(super) async fn buy(
         },
     };
     let answer = match outcome {
-        Ok(receipt) => see_other(&format!("/orders/{}", receipt.order.id)),
+        Ok(receipt) => see_other(&receipt.order.page_path()),
         Err(error) => refused(&shop, &request, (line, order.price), &purchase.key, &session, error).await?,
     };
     Ok(visitor::with_session(&shop, &request, &session, answer))

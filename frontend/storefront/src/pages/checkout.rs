@@ -63,12 +63,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     }
     let orders = recent_orders(&shop, &session).await;
     if let Some(order) = orders.first().filter(|order| invites_payment(order) && is_same_purchase(&source, order)) {
-        return Ok(no_store(visitor::with_session(
-            &shop,
-            &request,
-            &session,
-            see_other(&format!("/orders/{}", order.id)),
-        )));
+        return Ok(no_store(visitor::with_session(&shop, &request, &session, see_other(&order.page_path()))));
     }
     let form = timeout(LOOKUP_TIMEOUT, prefilled_form(&shop, &session, &orders)).await;
     let mut form = form.unwrap_or_else(|_| CheckoutForm::from_customer(None, &shop.settings.current()));

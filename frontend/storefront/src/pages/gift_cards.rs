@@ -6,6 +6,7 @@ use super::checkout::{FOUND, LegalNote, legal_notes, test_mode_note};
 use super::form::{Visit, signed_out, verify_form_session};
 use super::obstacles::{Obstacles, recent_orders};
 use super::order::forwarding;
+use super::order::linked_order;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -111,7 +112,7 @@ pub(super) async fn buy(shop: Data<Shop>, Form(form): Form<CardForm>, request: H
         Some(email) => shop.orders.make_findable(&order, email).await,
         None => false,
     };
-    let response = see_other(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" }));
+    let response = see_other(&format!("{}{}", order.page_path(), if is_findable { FOUND } else { "" }));
     Ok(forwarding::request(&request, &order, visitor::with_session(&shop, &request, &session, response)))
 }
 
@@ -174,10 +175,10 @@ pub(super) fn explain(texts: Texts, error: CardError) -> String {
 /// Shows a card to the browser that placed its order. The order's link is not enough, because the payment provider has it too.
 pub(super) async fn print(shop: Data<Shop>, path: Path<(String, String)>, request: HttpRequest) -> PageResult {
     let (id, key) = path.into_inner();
-    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
+    let order = linked_order(&shop, &request, &id).await?;
     let card = ready_card(&order, &key)?;
     let texts = visitor::texts(&request);
-    let back = Link::new(format!("/orders/{}", order.id), texts.orders().back_to_order());
+    let back = Link::new(order.page_path(), texts.orders().back_to_order());
     let session = visitor::session(&request, &shop.people.signer);
     if !session.is_some_and(|session| session.buyers().any(|buyer| buyer == order.buyer)) {
         return Ok(show_notice(&request, texts.gift_cards().other_browser(), back));

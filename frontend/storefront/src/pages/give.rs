@@ -277,5 +277,5 @@ async fn buy_gift(
     let marked = shop.buying.marks.load(gift.list).await.map_err(|error| no(ListError::from(error).into()))?;
     let giver = Giver { buyer: &buyer, recipient: None, from: visitor::limited_buyer(request).await };
     let receipt = gift.give(&shop.buying.checkout, &marked, giver, &quote, &mut session.seen).await.map_err(no)?;
-    Ok(format!("/orders/{}", receipt.order.id))
+    Ok(receipt.order.page_path())
 }

@@ -6,9 +6,9 @@
 use super::form::{Visit, admitted_to_list};
 use super::list::{about, add, in_words, linked, owner};
 use crate::own_lists;
-use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemId, Problem, ProblemKind};
 use futures::{StreamExt as _, stream};
@@ -120,12 +120,12 @@ pub(super) async fn begin(shop: Data<Shop>, form: Form<ListsForm>, request: Http
     let session = admitted_to_list(&shop, &request, sent.token.as_deref(), "")?;
     let done = match sent.r#do.as_deref() {
         Some("make") => make(&shop, &request, &session, &sent).await,
-        Some("open") => open(&shop, &session, &sent).await,
+        Some("open") => open(&shop, &session, &sent).await.map(|href| see_other(&href)),
         Some("forget") => return forget(&shop, &request, &sent).await,
         _ => Err(Problem::invalid("do", "The form needs an action: make, open or forget.")),
     };
     match done {
-        Ok(href) => Ok(no_store(see_other(&href))),
+        Ok(redirect) => Ok(no_store(redirect)),
         Err(error) if error.status < 500 && error.status != 429 => {
             let texts = visitor::texts(&request);
             let message = wrong(texts, &error).unwrap_or(texts.failures().invalid_value().help);
@@ -140,7 +140,12 @@ pub(super) async fn begin(shop: Data<Shop>, form: Form<ListsForm>, request: Http
     }
 }
 
-async fn make(shop: &Shop, request: &HttpRequest, session: &Session, form: &ListsForm) -> Result<String, Problem> {
+async fn make(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &Session,
+    form: &ListsForm,
+) -> Result<HttpResponse, Problem> {
     let kind = form.kind.as_deref().unwrap_or(Kind::default().as_str());
     let mut edits = vec![about(form.name.clone().unwrap_or_default(), kind)?];
     if let Some(what) = &form.what {
@@ -149,13 +154,13 @@ async fn make(shop: &Shop, request: &HttpRequest, session: &Session, form: &List
     let id = Uuid::new_v4();
     shop.buying.lists.make(id, || visitor::limit_new_objects(request, shop)).await?;
     shop.buying.lists.edit(id, &edits).await?;
-    Ok(format!("/lists/{id}"))
+    Ok(own_lists::remember_made(shop, request, id).await.answered(see_other(&format!("/lists/{id}"))))
 }
 
 /// Removes a list from the visitor's lists. The list itself stays.
 async fn forget(shop: &Shop, request: &HttpRequest, form: &ListsForm) -> PageResult {
     let list = form.list.as_deref().and_then(|list| list.parse().ok());
-    let change = own_lists::Change { add: Vec::new(), remove: list.into_iter().collect() };
+    let change = own_lists::Change { remove: list.into_iter().collect(), ..Default::default() };
     let changed = own_lists::change(shop, request, &change).await;
     let changed = changed.map_err(|error| PageRefusal::from(in_words(error)).with_way_back_to_list(""))?;
     Ok(changed.answered(no_store(see_other("/lists"))))

@@ -105,7 +105,8 @@ pub(super) async fn confirm(shop: Data<Shop>, code: Path<String>, request: HttpR
     let Some(sign_up) = shop.people.subscribers.read_code(&code) else { return Ok(expired(&request)) };
     let (texts, email) = (visitor::texts(&request), sign_up.email.clone());
     Ok(match shop.people.subscribers.confirm(sign_up).await {
-        Ok(()) => dialog(&request, texts.newsletter().thanks(), texts.newsletter().confirmed(email.as_str())).show(),
+        Ok(false) => expired(&request),
+        Ok(true) => dialog(&request, texts.newsletter().thanks(), texts.newsletter().confirmed(email.as_str())).show(),
         Err(problem) => {
             let error = Error::in_field("", texts.failures().resend_form());
             serve::reply::explain(question(&request, &email).refuse(status_of(&problem), error), &problem)

@@ -70,7 +70,7 @@ impl Obstacles {
 impl UnpaidOrder {
     async fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
         let order_name = texts.order_name(order);
-        let page = format!("/orders/{}", order.id);
+        let page = order.page_path();
         let amount = texts.money(order.sold_cents(), &shop.currency);
         Self {
             sentence: texts.obstacles().unfinished(&order_name, first_titles(shop, texts, order).await),

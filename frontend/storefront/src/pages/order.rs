@@ -42,6 +42,8 @@ use web::{document, visitor};
 
 /// Seconds after which a page that waits for a gift card loads itself again.
 const DRAWS_REFRESH_S: u64 = 10;
+/// The query of the page after a checkout that was sent again with other details.
+pub(super) const EARLIER: &str = "earlier";
 
 #[derive(Template)]
 #[template(path = "pages/order.html")]
@@ -110,14 +112,21 @@ struct OrderPage {
     /// The number of new dates, if the customer has to say whether they keep the order.
     open_delay: Option<usize>,
     is_kept: bool,
+    is_earlier: bool,
     /// Where the books and the mails go.
     details: Vec<Fact>,
     /// The links to the documents, and to what the customer can do.
     links: Vec<Link>,
 }
 
+/// Returns the order that a link opens for this visitor.
+pub(super) async fn linked_order(shop: &Shop, request: &HttpRequest, link: &str) -> Result<Order, Problem> {
+    let session = visitor::session(request, &shop.people.signer);
+    Ok(shop.order_reader.by_link(link, session.as_ref()).await?.order)
+}
+
 pub(super) async fn order(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
-    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
+    let order = linked_order(&shop, &request, &id).await?;
     Ok(render(&shop, &request, order, StatusCode::OK, None).await)
 }
 
@@ -145,7 +154,7 @@ async fn render(
     let settings = shop.settings.current();
     let page = OrderPage {
         frame: session.iter().fold(frame, |frame, session| frame.with_session(shop, session)),
-        href: format!("/orders/{}", order.id),
+        href: order.page_path(),
         own: session.is_some_and(|session| session.buyers().any(|buyer| buyer == order.buyer)),
         title: texts.order_name(order),
         also: if also.is_empty() { String::new() } else { texts.orders().other_numbers(also.join(", ")) },
@@ -193,13 +202,14 @@ async fn render(
         card_refusal,
         open_delay: needs_consent(order).then(|| order.postponements().count()),
         is_kept: request.query_string() == forms::KEPT && order.is_waiting() && !needs_consent(order),
+        is_earlier: request.query_string() == EARLIER,
         has_books: !order.buys_gift_card(),
         is_gift: order.is_gift(),
         has_later_order: order.later_order().is_some(),
         unpaid_later_order: unpaid_later_order(shop, texts, order).await.filter(|_| stage.is_none()),
         stage,
         details: details(&settings, texts, order, customer.as_ref()),
-        links: links(shop, request, order),
+        links: links(shop, request, order).await,
     };
     let mut answer = private_page(status, &page);
     // With `no-referrer`, a browser hides the origin of the page's forms too, and the shop refuses them over plain HTTP.
@@ -246,7 +256,7 @@ async fn unpaid_later_order(shop: &Shop, texts: Texts, order: &Order) -> Option<
     let seconds = shop.order_reader.second_orders(order).await;
     let later = seconds.iter().find(|second| second.id == order.later_id() && progress::awaits_payment(second))?;
     let label = texts.waiting().pay_later_order(texts.money(later.payment_due_cents(), &shop.currency));
-    Some(Link::new(format!("/orders/{}", later.id), label))
+    Some(Link::new(later.page_path(), label))
 }
 
 /// Says what each order contains that was split off from this one.
@@ -294,7 +304,7 @@ fn card_links(texts: Texts, currency: &str, order: &Order) -> Vec<Link> {
         } else {
             words.open_credit(texts.money(cents, currency))
         };
-        Link::new(format!("/orders/{}/gift-cards/{}", order.id, key.0), label)
+        Link::new(format!("{}/gift-cards/{}", order.page_path(), key.0), label)
     };
     order.cards().into_iter().filter(is_valid).map(link).collect()
 }
@@ -331,12 +341,13 @@ fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Optio
     facts
 }
 
-fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<Link> {
-    let (texts, base) = (visitor::texts(request), format!("/orders/{}", order.id));
+async fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<Link> {
+    let (texts, base) = (visitor::texts(request), order.page_path());
     let mut links = document::links(texts, order, &base);
-    for id in order.second_orders().filter(|_| !order.has_event(&EventKind::Erased)) {
-        let label = if id == order.later_id() { texts.waiting().later_link() } else { texts.waiting().second_order() };
-        links.push(Link::new(format!("/orders/{id}"), label));
+    for second in shop.order_reader.second_orders(order).await.iter().filter(|_| !order.has_event(&EventKind::Erased)) {
+        let is_later = second.id == order.later_id();
+        let label = if is_later { texts.waiting().later_link() } else { texts.waiting().second_order() };
+        links.push(Link::new(second.page_path(), label));
     }
     for (undo, path) in [(Undo::Cancel, "cancel"), (Undo::Withdraw, "withdraw")] {
         if !undo.books(shop, request, order).is_empty() {

@@ -38,7 +38,7 @@ impl OrderList {
     pub(super) async fn new(shop: &Shop, texts: Texts, session: Option<&Session>, receipts: &[Receipt]) -> Self {
         let account = session.and_then(Session::member).map(session::Member::buyer);
         let row = async |Receipt { order, .. }: &Receipt| OrderRow {
-            href: format!("/orders/{}", order.id),
+            href: order.page_path(),
             number: texts.order_name(order),
             when: texts.moment_as_day(order.created_ms, shop.settings.current().zone()),
             state: progress::state(texts, order),

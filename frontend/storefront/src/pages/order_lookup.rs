@@ -54,7 +54,7 @@ pub(super) async fn find(shop: Data<Shop>, Form(form): Form<LookupForm>, request
         LinkOutcome::Mailed => {
             Ok(notice(&request, texts.orders().check_mail(), texts.orders().lookup_link_sent().into()))
         }
-        LinkOutcome::Found(id) => Ok(no_store(see_other(&format!("/orders/{id}")))),
+        LinkOutcome::Found(path) => Ok(no_store(see_other(&path))),
         LinkOutcome::NotFound => not_found(&shop, &request, form).await,
     }
 }

@@ -2,6 +2,7 @@
 //! the permission, because the visitor may come from a mail, without a session.
 
 use super::cart::{in_words, with_alert};
+use super::order::linked_order;
 use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -26,9 +27,9 @@ pub(super) struct RefillForm {
 }
 
 /// Redirects a reload to the order.
-pub(super) async fn back(shop: Data<Shop>, id: Path<String>) -> PageResult {
-    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
-    Ok(no_store(see_other(&format!("/orders/{}", order.id))))
+pub(super) async fn back(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> PageResult {
+    let order = linked_order(&shop, &request, &id).await?;
+    Ok(no_store(see_other(&order.page_path())))
 }
 
 pub(super) async fn submit(
@@ -38,8 +39,8 @@ pub(super) async fn submit(
     request: HttpRequest,
 ) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
-    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
-    let page = format!("/orders/{}", order.id);
+    let order = linked_order(&shop, &request, &id).await?;
+    let page = order.page_path();
     let refusal = |problem: Problem| PageRefusal::from(problem).with_way_back(page.clone());
     let mut session = visitor::owner_or_new(&request, &shop).await;
     visitor::newcomer_with_cart(&request, &shop, &session).map_err(|error| refusal(error.into()))?;
@@ -79,5 +80,5 @@ pub(super) fn may_cancel(order: &Order) -> bool {
 async fn cancel(shop: &Shop, order: &Order) -> Result<Order, Problem> {
     let lines: Vec<Remainder> = order.open_lines().map(|line| Remainder::nothing(line.item)).collect();
     shop.orders.cancel_copies(order, &lines).await?;
-    Ok(shop.order_reader.by_link(&order.id.to_string()).await?.order)
+    Ok(shop.order_reader.by_link(&order.link(), None).await?.order)
 }

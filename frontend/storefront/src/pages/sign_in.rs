@@ -184,6 +184,7 @@ pub(super) fn describe_refusal(texts: Texts, error: AccountError) -> (StatusCode
     let (field, text) = match &error {
         AccountError::Taken => ("email", texts.accounts().email_taken().into()),
         AccountError::Wrong => ("email", texts.accounts().wrong_credentials().into()),
+        AccountError::CommonPassword => ("password", texts.accounts().common_password().into()),
         AccountError::NotSignedIn => ("", texts.accounts().not_signed_in().into()),
         AccountError::RateLimited(often) => (
             "",

@@ -2,6 +2,7 @@
 //! their purchase afterwards. The order's link is the permission, so the forms need no session.
 
 use super::order::describe_second_orders;
+use super::order::linked_order;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -57,7 +58,8 @@ pub(super) async fn withdraw(shop: Data<Shop>, id: Path<String>, request: HttpRe
     Undo::Withdraw.submit(&shop, &request, &id, chosen).await
 }
 
-/// Order replicas list the ids of anonymous orders to every caller, so only the buyer's own session may change one.
+/// An order replica lists the ids of anonymous orders to every program on its machine, so only
+/// the buyer's own session may change one.
 fn may_change(shop: &Shop, request: &HttpRequest, order: &Order) -> bool {
     order.terms.is_some()
         || visitor::session(request, &shop.people.signer).is_some_and(|session| session.buyer() == order.buyer)
@@ -89,7 +91,7 @@ impl Undo {
     }
 
     async fn show(self, shop: &Shop, request: &HttpRequest, id: &str) -> PageResult {
-        let order = shop.order_reader.by_link(id).await.map_err(Problem::from)?.order;
+        let order = linked_order(shop, request, id).await?;
         let (order, _) = shop.orders.online_payments.follow_payment(order).await;
         let books = self.books(shop, request, &order);
         let is_all_chosen = match self {
@@ -102,7 +104,7 @@ impl Undo {
 
     async fn submit(self, shop: &Shop, request: &HttpRequest, id: &str, Form(form): Chosen) -> PageResult {
         serve::intent::reject_cross_site(request)?;
-        let order = shop.order_reader.by_link(id).await.map_err(Problem::from)?.order;
+        let order = linked_order(shop, request, id).await?;
         let texts = visitor::texts(request);
         let chosen = parse_remainders(&form, &order);
         let is_confirmed = |changed: &Order| value(&form, "total") == Some(changed.total_cents().to_string().as_str());
@@ -123,7 +125,7 @@ impl Undo {
             return Ok(ask_about_delivery(shop, request, &order, &changed, &chosen).await);
         } else {
             match self.apply(shop, &order, &chosen).await {
-                Ok(()) => return Ok(no_store(see_other(&format!("/orders/{}", order.id)))),
+                Ok(()) => return Ok(no_store(see_other(&order.page_path()))),
                 Err(problem) if problem.status == 409 => (StatusCode::CONFLICT, self.refusal(request)),
                 Err(problem) => (status_of(&problem), texts.failures().resend_form()),
             }
@@ -164,8 +166,7 @@ impl Undo {
             Self::Withdraw => refund_after_withdrawal(&shop.settings.current(), texts, order),
         };
         let refund = refund.map(String::from);
-        let dialog =
-            Dialog::new(request, title, Link::new(format!("/orders/{}", order.id), texts.orders().back_to_order()));
+        let dialog = Dialog::new(request, title, Link::new(order.page_path(), texts.orders().back_to_order()));
         if books.is_empty() {
             return Ok(Dialog { paragraphs: vec![self.refusal(request).into()], ..dialog });
         }
@@ -242,7 +243,7 @@ async fn ask_about_delivery(
     let totals = Totals::from_order(texts, &shop.currency, changed);
     amounts.extend(totals.parts.into_iter().chain([totals.total]));
     let fields = chosen.iter().map(|remainder| ("keep", keep_value(*remainder)));
-    let back = format!("/orders/{}", order.id);
+    let back = order.page_path();
     let dialog = Dialog {
         paragraphs: vec![change, texts.withdrawal().order_would_be().into()],
         amounts,

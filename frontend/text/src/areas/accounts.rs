@@ -48,6 +48,9 @@ texts! {
         invalid_email:
             en "Enter an email address, such as ada@example.org.",
             de "Geben Sie eine E-Mail-Adresse ein, etwa ada@example.org.";
+        common_password:
+            en "This password is too easy to guess. Choose a different one, such as three unrelated words.",
+            de "Dieses Passwort ist zu leicht zu erraten. Wählen Sie ein anderes, etwa drei Wörter ohne Zusammenhang.";
         invalid_password:
             en "Your password must be between 8 and 200 characters long.",
             de "Das Passwort muss zwischen 8 und 200 Zeichen lang sein.";
@@ -112,8 +115,8 @@ texts! {
                 Other: "Auf Rechnungen bleiben Ihr Name und Ihre Anschrift verschlüsselt gespeichert. Neue Rechnungen bewahren wir {years} Jahre auf.",
             };
         delete_lists:
-            en "Also empty my lists, including for anyone I’ve shared them with",
-            de "Auch meine Listen leeren (gilt für alle, die den Link haben)";
+            en "Also empty the lists I’ve made, including for anyone I’ve shared them with",
+            de "Auch die von mir angelegten Listen leeren (gilt für alle, die den Link haben)";
         delete_button: en "Permanently delete account", de "Konto endgültig löschen";
         delete_open_order(number):
             en "Order {number} is still open. Please cancel it, or wait until it’s complete. Nothing has been deleted.",

@@ -100,6 +100,15 @@ texts! {
         method_not_allowed:
             en ("That doesn’t work here", "This page can’t be used in that way."),
             de ("Das geht hier nicht", "Diese Seite lässt sich so nicht aufrufen.");
+        link_replaced:
+            en (
+                "This link has been replaced",
+                "The email address for this order has changed, so the order has a new link. If you haven’t received it, choose “Your orders” at the bottom of this page.",
+            ),
+            de (
+                "Dieser Link wurde ersetzt",
+                "Die E-Mail-Adresse zu dieser Bestellung hat sich geändert, deshalb gibt es einen neuen Link. Falls Sie ihn nicht erhalten haben, wählen Sie unten auf dieser Seite „Ihre Bestellungen“.",
+            );
         gone:
             en ("This page is no longer available", "We’ve taken it down."),
             de ("Diese Seite gibt es nicht mehr", "Wir haben sie entfernt.");

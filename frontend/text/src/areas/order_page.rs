@@ -71,6 +71,9 @@ texts! {
         deliver_to: en "Delivery address", de "Lieferadresse";
         ordered_by: en "Ordered by", de "Bestellt von";
         invoice_to: en "Invoice to", de "Rechnung an";
+        placed_earlier:
+            en "You had already placed this order, so your latest changes weren’t saved and nothing else was ordered. If a detail below is wrong, please contact us.",
+            de "Diese Bestellung hatten Sie bereits aufgegeben. Ihre letzten Änderungen wurden deshalb nicht übernommen, und es wurde nichts Weiteres bestellt. Falls unten eine Angabe nicht stimmt, wenden Sie sich bitte an uns.";
         mails_to: en "Email", de "E-Mail";
         mail_refused(address):
             en "We couldn’t deliver an email to {address}. If that address is wrong, please let us know the right one. You’ll find everything you need on this page.",

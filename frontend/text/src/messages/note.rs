@@ -26,6 +26,7 @@ wording! {
             en "Created the API token {name} (Seller with corrections).",
             de "API-Token {name} angelegt (Verkauf mit Korrekturen).";
     TokenRevoked(name): de "API-Token {name} widerrufen.";
+    TokenTakenOver(name): de "API-Token {name} übernommen.";
         MemberExported:
             en "Downloaded the personal data for a customer account.",
             de "Personenbezogene Daten eines Kundenkontos heruntergeladen.";

@@ -55,7 +55,7 @@ async fn staff_correct_a_customer_until_the_order_is_shipped() {
     // The same form again changes nothing, and an outdated one is refused.
     correct(&service, 303, &order, "0", &vienna).await;
     correct(&service, 409, &order, "0", &[&contact[..], &BERLIN].concat()).await;
-    let page = service.shows(&order.desk, "Resend emails to the corrected address").await.text;
+    let page = service.shows(&order.desk, "Corrected: name").await.text;
     assert_eq!(plain_text(&page).matches("Corrected: name, email address, delivery address Ann").count(), 1, "{page}");
     service.shows(&format!("{}/customer", order.desk), "Ann Leee").await;
     service.shop.restart("orderB").await;
@@ -65,8 +65,9 @@ async fn staff_correct_a_customer_until_the_order_is_shipped() {
     service.shop.restart("orderA").await;
 
     // The mail that the former address accepted goes to the new one, and only that one finds the order.
-    service.submits(&format!("{}/record", order.desk), &[("what", "resend")]).await;
-    assert_has(&service.mail(EMAIL, "Order received").await.text, &["1010 Wien"]);
+    let mail = service.mail(EMAIL, "Order received").await;
+    assert_has(&mail.text, &["1010 Wien"]);
+    let order = PlacedOrder { link: service.link(&mail), ..order };
     ask_for_link(&service, &order, "anne@example.org").await;
     ask_for_link(&service, &order, EMAIL).await;
     service.mail(EMAIL, "Link to your order").await;
@@ -121,7 +122,6 @@ async fn staff_correct_a_refused_email_address_after_shipping() {
     correct(&service, 409, &order, "1", &unchanged).await;
     correct(&service, 422, &order, "1", &[("email", "ann@example,org")]).await;
     correct(&service, 303, &order, "1", &[("email", EMAIL)]).await;
-    service.submits(&format!("{}/record", order.desk), &[("what", "resend")]).await;
     service.mail(EMAIL, "Order received").await;
     service.mail(EMAIL, ".pdf").await;
     wait_until(TASK_TIMEOUT, "no mail is missing", async || {

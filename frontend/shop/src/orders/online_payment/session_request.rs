@@ -21,7 +21,7 @@ pub(super) fn session_request(
     shop_id: &str,
 ) -> SessionRequest {
     let texts = Texts::for_order(order);
-    let order_url = format!("{shop_url}/orders/{}", order.id);
+    let order_url = format!("{shop_url}{}", order.page_path());
     SessionRequest {
         reference: reference(order),
         shop_id: shop_id.to_owned(),

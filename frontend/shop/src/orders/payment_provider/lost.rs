@@ -70,7 +70,7 @@ impl OrderService {
             return Ok(None);
         };
         let has_payment = |order: &Order| order.charges().iter().any(|charge| charge.payment == session.charge.payment);
-        let order = match self.reader.by_link(id).await {
+        let order = match self.reader.by_any_link(id).await {
             Ok(receipt) if has_payment(&receipt.order) => return Ok(None),
             // An order that still waits for this payment records it now.
             Ok(receipt) => Some(Box::pin(self.online_payments.follow_payment(receipt.order)).await.0),

@@ -124,6 +124,11 @@ pub fn former_administrators(shop: &Shop) -> Vec<OperatorName> {
     shop.settings.contents().unwrap_or_default().all(&FORMER).into_values().collect()
 }
 
+/// Whether this person was removed as an administrator, or made a seller. `table` is that of the settings.
+pub fn is_former_administrator(table: &Contents, name: &OperatorName) -> bool {
+    table.has(&FORMER, &key(name))
+}
+
 /// Whether two names are those of one account.
 pub fn is_same_name(one: &OperatorName, other: &OperatorName) -> bool {
     key(one) == key(other)
@@ -140,6 +145,10 @@ fn is_administrator(account: &StaffAccount) -> bool {
 /// Returns the account that it has replaced.
 fn write(edit: &mut Edit, key: &str, account: Option<&StaffAccount>) -> Option<StaffAccount> {
     let former = edit.remove(&ACCOUNT, key);
+    // A new account with the name of a removed one may be another person's.
+    if let Some(new) = account.filter(|_| former.is_none() && edit.has(&FORMER, key)) {
+        super::tokens::remove_all_of(edit, &new.name);
+    }
     if account.is_some_and(is_administrator) {
         edit.remove(&FORMER, key);
     } else if let Some(former) = former.as_ref().filter(|former| is_administrator(former)) {

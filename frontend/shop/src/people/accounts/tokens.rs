@@ -2,13 +2,16 @@
 //!
 //! Like staff accounts, they are records in the table of the shop's settings: a token is checked without a request, and every
 //! frontend follows a change when it reads the settings. A token's key is the hash of its secret, which is not stored.
+//!
+//! A token belongs to an administrator, and works only while that person is one. Another administrator can take it over.
 
+use super::staff::{is_former_administrator, is_same_name};
 use crate::Shop;
 use domain::note::Note;
 use domain::{OperatorName, Problem};
 use serde::{Deserialize, Serialize};
 use serve::clock;
-use store::{Edit, Kind};
+use store::{Contents, Edit, Kind};
 use uuid::Uuid;
 
 /// The start of every secret. It tells an API token from the operator's token.
@@ -42,9 +45,21 @@ pub struct ApiToken {
     pub role: TokenRole,
     pub created_ms: u64,
     pub created_by: OperatorName,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taken_over_by: Option<OperatorName>,
 }
 
 impl ApiToken {
+    /// Returns the administrator with whose account the token ends.
+    pub fn owner(&self) -> &OperatorName {
+        self.taken_over_by.as_ref().unwrap_or(&self.created_by)
+    }
+
+    /// Whether its owner has been removed or made a seller. `table` is that of the settings.
+    pub fn has_ended(&self, table: &Contents) -> bool {
+        is_former_administrator(table, self.owner())
+    }
+
     /// Returns the name under which its changes are recorded.
     pub fn author(&self) -> OperatorName {
         format!("{} (API)", self.name).parse().unwrap_or_else(|_| self.name.clone())
@@ -56,12 +71,13 @@ fn key(secret: &str) -> String {
     blake3::hash(secret.as_bytes()).to_string()
 }
 
-/// Returns the token with this secret.
+/// Returns the token with this secret, unless it has ended.
 ///
 /// # Errors
 /// 503 if this frontend has never read the tokens from a quorum, and can't now.
 pub async fn find(shop: &Shop, secret: &str) -> Result<Option<ApiToken>, Problem> {
-    Ok(shop.settings.load_confirmed().await?.get(&TOKEN, &key(secret)))
+    let table = shop.settings.load_confirmed().await?;
+    Ok(table.get(&TOKEN, &key(secret)).filter(|token| !token.has_ended(&table)))
 }
 
 /// Returns all tokens, by name.
@@ -74,7 +90,14 @@ pub fn all(shop: &Shop) -> Vec<ApiToken> {
 /// Creates a token, and returns its secret.
 pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &OperatorName) -> Result<String, Problem> {
     let secret = format!("{PREFIX}{}{}", Uuid::new_v4().simple(), Uuid::new_v4().simple());
-    let token = ApiToken { id: Uuid::new_v4(), name, role, created_ms: clock::now_ms(), created_by: by.clone() };
+    let token = ApiToken {
+        id: Uuid::new_v4(),
+        name,
+        role,
+        created_ms: clock::now_ms(),
+        created_by: by.clone(),
+        taken_over_by: None,
+    };
     shop.settings.change(|edit| edit.put(&TOKEN, &key(&secret), &token)).await?;
     let note = match role {
         TokenRole::Reader => Note::ReaderTokenCreated,
@@ -84,6 +107,29 @@ pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &Opera
     };
     shop.changes.record(by, note(token.name.clone())).await;
     Ok(secret)
+}
+
+/// Makes an administrator the owner of a token. Returns whether the token exists.
+pub async fn take_over(shop: &Shop, id: Uuid, by: &OperatorName) -> Result<bool, Problem> {
+    let change = |edit: &mut Edit| {
+        let (key, token) = edit.all(&TOKEN).into_iter().find(|(_, token)| token.id == id)?;
+        edit.put(&TOKEN, &key, &ApiToken { taken_over_by: Some(by.clone()), ..token.clone() });
+        Some(token)
+    };
+    let Some(token) = shop.settings.change(change).await? else { return Ok(false) };
+    if !is_same_name(token.owner(), by) {
+        shop.changes.record(by, Note::TokenTakenOver(token.name)).await;
+    }
+    Ok(true)
+}
+
+/// Removes the tokens of an administrator who has left.
+pub(super) fn remove_all_of(edit: &mut Edit, owner: &OperatorName) {
+    for (key, token) in edit.all(&TOKEN) {
+        if is_same_name(token.owner(), owner) {
+            edit.remove(&TOKEN, &key);
+        }
+    }
 }
 
 /// Revokes a token, if it exists.

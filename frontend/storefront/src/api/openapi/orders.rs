@@ -92,7 +92,7 @@ pub(in crate::api) fn create() -> Described {
         "order",
         "Buy several books in one order, all or nothing",
         "Send 1 to 100 lines, each for a different book. Retrying with the same `Idempotency-Key` returns the same \
-         order; reusing the key with different lines is rejected with 422. If there is not enough stock, nothing is \
+         order; reusing the key for anything else is rejected with 422. If there is not enough stock, nothing is \
          bought, and the problem's `lines` field lists each affected book and how many copies are left. If you send a \
          session cookie, both the order and the key belong to that session, so retry with the same cookie. A retry \
          does not change `customer`. Orders with a customer are rate-limited by network address (after a 429, retry \
@@ -166,7 +166,9 @@ pub(in crate::api) fn show() -> Described {
         "orderById",
         "Show an order",
         "Use the secret `uuid` returned when the order was placed, not the order number. If the order is awaiting an \
-         online payment, the shop first checks with the payment provider, which takes at most three seconds.",
+         online payment, the shop first checks with the payment provider, which takes at most three seconds. Once staff \
+         have corrected the email address, the response has no `customer`, `tracking` or `payment_url`, except for the \
+         session that placed the order.",
     )
     .takes([id("The `uuid` of the order.", &order().uuid.to_string())])
     .answers(200, "The order.", &delivered())

@@ -1,6 +1,7 @@
 //! `/api/v1/cart`: the cart of the visitor who holds the session's cookie.
 
-use super::orders::{add_cards, created_response, grant_code};
+use super::orders::{add_cards, check_same_terms, created_response, grant_code};
+use super::terms::RequestedTerms;
 use crate::api::keyed::keyed;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -90,7 +91,7 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
             let cart = shop.buying.carts.show(&session.buyer(), &session.seen).await?;
             shop.buying.checkout.contents(cart.lines.iter().map(|line| line.item), &session.seen).await
         };
-        let mut recipient = super::orders::recipient(&shop, &request, customer, contents).await?;
+        let mut recipient = super::orders::recipient(&shop, &request, customer.clone(), contents).await?;
         // A visitor without a session has no cart.
         let mut session = session.ok_or(CheckoutError::Empty)?;
         let (mut snapshot, mut refusal) = (CartSnapshot::default(), None);
@@ -120,6 +121,16 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
             (result, _) => result?,
         };
         let order = &bought.receipt.order;
+        if bought.customer.is_none() {
+            let customer = purchase.recipient.as_ref().map(|recipient| &recipient.customer);
+            shop.buying.checkout.check_same_customer(order, customer).await.map_err(|error| Problem::from(&error))?;
+        }
+        let requested = RequestedTerms {
+            customer: customer.as_ref(),
+            discount_code: discount_code.as_deref(),
+            gift_cards: &gift_cards,
+        };
+        check_same_terms(&bought, &requested)?;
         if checkout_refusal(order).is_some() {
             shop.buying.carts.refill(&session.buyer(), order, &session.seen).await?;
         }

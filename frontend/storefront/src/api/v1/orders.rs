@@ -4,6 +4,7 @@
 //! in the classic API. These endpoints never start a session: the new buyer would turn a retry with the same key into another
 //! order.
 
+use super::terms::RequestedTerms;
 use crate::anonymous::check_anonymous_purchase;
 use crate::api::keyed::keyed;
 use actix_web::http::header::LOCATION;
@@ -27,9 +28,9 @@ use session::{Seen, Session};
 use settings::{CardOffer, Recipient};
 use shop::Shop;
 use shop::buying::cart::basket_problem;
-use shop::buying::checkout::{Bought, KeyedPurchase};
+use shop::buying::checkout::{Bought, KeyedPurchase, other_order};
 use shop::buying::codes::CodeError;
-use shop::order_reader::OrderLookupError;
+use shop::order_reader::{LinkError, OrderLookupError};
 use shop::people::customers::request::check_customer;
 use web::cursor::OrderCursor;
 use web::headers::{NOT_KEPT, SERVED_BY};
@@ -63,8 +64,13 @@ async fn create_order(
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
     let contents =
         async || shop.buying.checkout.contents(order.lines.basket.lines().iter().map(|line| line.item), seen).await;
+    let requested = RequestedTerms {
+        customer: order.customer.as_ref(),
+        discount_code: order.discount_code.as_deref(),
+        gift_cards: &order.gift_cards,
+    };
     let terms = async {
-        let mut recipient = recipient(shop, request, order.customer, contents).await?;
+        let mut recipient = recipient(shop, request, order.customer.clone(), contents).await?;
         if let Some(recipient) = &mut recipient {
             recipient.awaited = awaited_lines(shop, &order.lines).await?;
             shop.settings.current().check_prepayment(recipient)?;
@@ -82,8 +88,10 @@ async fn create_order(
                 || !order.gift_cards.is_empty()
                 || matches!(problem.kind, ProblemKind::NoDelivery | ProblemKind::PaymentNotOffered) =>
         {
-            let earlier = shop.buying.checkout.earlier_purchase(&buyer, &key, &order.lines.basket).await;
-            let bought = earlier.map_err(|error| basket_problem(&error))?.ok_or(problem)?;
+            let customer = order.customer.clone().map(|customer| check_customer(customer, false)).transpose()?;
+            let earlier = shop.buying.checkout.earlier_purchase(&buyer, &key, &order.lines.basket, customer.as_ref());
+            let bought = earlier.await.map_err(|error| basket_problem(&error))?.ok_or(problem)?;
+            check_same_terms(&bought, &requested)?;
             return created_response(shop, request, bought, session.as_ref()).await;
         }
         result => result?,
@@ -101,7 +109,14 @@ async fn create_order(
         check?;
     }
     let bought = shop.buying.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
+    check_same_terms(&bought, &requested)?;
     created_response(shop, request, bought, session.as_ref()).await
+}
+
+/// Refuses a request whose key has made an order with other terms.
+pub(super) fn check_same_terms(bought: &Bought, requested: &RequestedTerms<'_>) -> Result<(), Problem> {
+    let order = &bought.receipt.order;
+    if bought.customer.is_some() || requested.are_those_of(order) { Ok(()) } else { Err((&other_order(order)).into()) }
 }
 
 /// Lets the customer pay with these gift cards.
@@ -231,11 +246,15 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     Ok(visitor::with_session(&shop, &request, &session, answer))
 }
 
-/// Returns an order by its id, which only its buyer knows.
-pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
-    let mut answer = match shop.order_reader.by_link(&id).await {
+/// Returns an order by its id, which only its buyer knows. A link that has been replaced shows nothing personal.
+pub(super) async fn show(shop: Data<Shop>, link: Path<String>, request: HttpRequest) -> HttpResponse {
+    let session = visitor::session(&request, &shop.people.signer);
+    let mut answer = match shop.order_reader.by_link(&link, session.as_ref()).await {
         Ok(receipt) => HttpResponse::Ok().json(with_customer(&shop, receipt, None).await),
-        Err(error) => ErrorStyle::Problem.answer(&error.into()),
+        Err(LinkError::Replaced(receipt)) => {
+            HttpResponse::Ok().json(Order { payment_url: None, tracking: None, ..body(&shop, &receipt).await })
+        }
+        Err(LinkError::Lookup(error)) => ErrorStyle::Problem.answer(&error.into()),
     };
     let (name, value) = NOT_KEPT;
     answer.headers_mut().insert(name, value);

@@ -12,6 +12,7 @@ use crate::pages::discount;
 use crate::pages::give::{self, GiftRefusal};
 use crate::pages::newsletter::ask_for_consent;
 use crate::pages::obstacles::recent_orders;
+use crate::pages::order::EARLIER;
 use crate::pages::order::forwarding;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
@@ -44,7 +45,7 @@ enum Failure {
     OverLimit(VisitorLimit),
     /// The cart exceeds the limits of an order.
     CartFull,
-    /// The key has already made this order, of other books.
+    /// The key has already made this order, of other books or for another customer.
     OtherOrder(OrderId),
     /// The list has nothing to give.
     Gift(GiftSource, Box<GiftRefusal>),
@@ -173,7 +174,7 @@ impl CheckoutVisit<'_> {
         let is_shown = order.fulfilment() == Fulfilment::Cancelled
             && (self.source != Source::Cart || refill().await.is_ok_and(|refill| !refill.cart.lines.is_empty()));
         if !is_shown {
-            return Ok(self.redirect(&format!("/orders/{}", order.id)));
+            return Ok(self.redirect(&order.page_path()));
         }
         join_all(order.lines.iter().map(|line| self.shop.books.browse.refill(line.item))).await;
         self.show(Occasion::LostRace(reason)).await
@@ -188,7 +189,7 @@ impl CheckoutVisit<'_> {
         if let Some(email) = email.filter(|_| !self.form.newsletter.is_empty()) {
             ask_for_consent(self.shop, self.request, email, SignUpForm::Checkout);
         }
-        let response = self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" }));
+        let response = self.redirect(&format!("{}{}", order.page_path(), if is_findable { FOUND } else { "" }));
         forwarding::request(
             self.request,
             &order,
@@ -262,7 +263,12 @@ impl CheckoutVisit<'_> {
     ) -> Result<Receipt, Failure> {
         let from = visitor::limited_buyer(self.request).await;
         let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient, from };
-        Ok(self.shop.buying.carts.checkout(&mut self.session, &purchase).await?.receipt)
+        let bought = self.shop.buying.carts.checkout(&mut self.session, &purchase).await?;
+        if bought.customer.is_none() {
+            let customer = purchase.recipient.as_ref().map(|recipient| &recipient.customer);
+            self.shop.buying.checkout.check_same_customer(&bought.receipt.order, customer).await?;
+        }
+        Ok(bought.receipt)
     }
 
     async fn buy_book(
@@ -332,7 +338,7 @@ impl CheckoutVisit<'_> {
                 let text = visitor::texts(self.request).cart().full();
                 Ok(with_alert(self.shop, self.request, &mut self.session, StatusCode::CONFLICT, &cart, text).await)
             }
-            Failure::OtherOrder(order) => Ok(self.redirect(&format!("/orders/{order}"))),
+            Failure::OtherOrder(order) => Ok(self.redirect(&format!("/orders/{order}?{EARLIER}"))),
             Failure::Gift(gift, refusal) => {
                 let response = refusal.show(self.shop, self.request, gift.list, &self.session).await?;
                 Ok(self.with_session(response))

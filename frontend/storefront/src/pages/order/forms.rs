@@ -1,11 +1,12 @@
 //! The forms on an order's page: the customer pays with a gift card, or agrees to a delay. The order's link is the permission.
 
 use super::super::gift_cards::explain;
+use super::linked_order;
 use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
+use domain::OperatorName;
 use domain::order::Order;
-use domain::{OperatorName, Problem};
 use order_rules::balances::takes_customers_card;
 use serde::Deserialize;
 use serve::input::Form;
@@ -40,7 +41,7 @@ pub(in crate::pages) async fn pay_with_card(
     request: HttpRequest,
 ) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
-    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
+    let order = linked_order(&shop, &request, &id).await?;
     // The customer may have paid in another tab.
     let (order, _) = shop.orders.follow_money(order).await;
     let is_repetition = order.all_draws().iter().any(|draw| draw.key.form == form.form);
@@ -50,7 +51,7 @@ pub(in crate::pages) async fn pay_with_card(
     {
         return Ok(super::render(&shop, &request, order, StatusCode::CONFLICT, Some(refusal)).await);
     }
-    Ok(no_store(see_other(&format!("/orders/{}", order.id))))
+    Ok(no_store(see_other(&order.page_path())))
 }
 
 /// Fails with the reason in the customer's words.
@@ -75,7 +76,7 @@ pub(in crate::pages) async fn keep(
     request: HttpRequest,
 ) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
-    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
+    let order = linked_order(&shop, &request, &id).await?;
     shop.orders.accept_delay(&order, form.dates, &OperatorName::default()).await?;
-    Ok(no_store(see_other(&format!("/orders/{}?{KEPT}", order.id))))
+    Ok(no_store(see_other(&format!("{}?{KEPT}", order.page_path()))))
 }

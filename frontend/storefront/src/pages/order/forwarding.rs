@@ -37,6 +37,6 @@ pub(super) fn perform(request: &HttpRequest, order: &Order, url: Option<&str>, m
 }
 
 fn cookie(request: &HttpRequest, order: &Order, value: &'static str, lifetime: Duration) -> Cookie<'static> {
-    let cookie = Cookie::build(COOKIE, value).path(format!("/orders/{}", order.id)).max_age(lifetime);
+    let cookie = Cookie::build(COOKIE, value).path(order.page_path()).max_age(lifetime);
     cookie.http_only(true).same_site(SameSite::Lax).secure(visitor::is_https(request)).finish()
 }

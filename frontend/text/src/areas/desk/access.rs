@@ -103,6 +103,17 @@ texts! {
         api_description: en "API documentation", de "API-Dokumentation (englisch)";
         no_tokens: en "You don’t have any API tokens.", de "Sie haben keine API-Tokens.";
         token_created(day, name): en "Created on {day} by {name}", de "Angelegt am {day} von {name}";
+        token_taken_over_by(created, name): en "{created}, taken over by {name}", de "{created}, übernommen von {name}";
+        token_ended(name): en "Ended when {name} left", de "Mit dem Zugang von {name} erloschen";
+        take_over: en "Take over", de "Übernehmen";
+        take_over_hint(name):
+            en "The token will then work for as long as you’re an administrator. If {name} may have kept a copy, create a new token instead.",
+            de "Das Token gilt dann, solange Sie Ihre Verwaltungsrechte haben. Falls {name} eine Kopie behalten haben könnte, legen Sie besser ein neues an.";
+        take_over_token(name): en "Take over {name}", de "{name} übernehmen";
+        token_taken_over: en "The token is yours now, and it works.", de "Das Token gehört jetzt Ihnen und ist gültig.";
+        former_owner(name):
+            en "{name} is no longer an administrator, so tokens can’t belong to that name. Sign in under another name.",
+            de "{name} hat keine Verwaltungsrechte mehr, deshalb kann diesem Namen kein Token gehören. Melden Sie sich unter einem anderen Namen an.";
         new_token: en "New token", de "Neues Token";
         new_token_hint:
             en "Give each program its own token, so you can revoke one without affecting the others.",
@@ -132,9 +143,6 @@ texts! {
             en "You can have up to {most} tokens. Revoke one before creating another.",
             de "Sie können höchstens {most} Tokens anlegen. Widerrufen Sie zuerst eines.";
 
-        common_password:
-            en "This password is too easy to guess. Choose a different one, such as three unrelated words.",
-            de "Dieses Passwort ist zu leicht zu erraten. Wählen Sie ein anderes, etwa drei Wörter ohne Zusammenhang.";
         only_token:
             en "Your password can’t be checked, because part of the shop isn’t responding. Try again later, or use the operator token as the password.",
             de "Ihr Passwort lässt sich nicht prüfen, weil ein Teil des Shops nicht antwortet. Versuchen Sie es später, oder geben Sie das Betreiber-Token als Passwort ein.";
@@ -147,14 +155,14 @@ texts! {
         last_administrator(name):
             en "{name} is the only administrator, so nothing was changed. Make a colleague an administrator first.",
             de "Nur {name} hat die Rolle „Administration“, daher wurde nichts geändert. Geben Sie diese Rolle zuerst einer weiteren Person.";
-        leftovers(name): en "What {name} may still have access to", de "Worauf {name} noch Zugriff haben könnte";
+        leftovers(name): en "Tokens and backups of {name}", de "Tokens und Sicherungen von {name}";
         leftovers_hint:
-            en "These keep working even after an administrator’s account has been removed.",
-            de "Folgendes bleibt nutzbar, auch wenn das Konto entfernt wird.";
+            en "Check these when an administrator leaves.",
+            de "Prüfen Sie Folgendes, wenn jemand mit Verwaltungsrechten ausscheidet.";
         no_leftovers: en "None.", de "Keine.";
         leftover_tokens_action:
-            en "Revoke these tokens, and create new ones for the programs you still use.",
-            de "Widerrufen Sie diese Tokens und legen Sie für Programme, die Sie weiter nutzen, neue an.";
+            en "These tokens end with the account. For programs that you still use, take the token over or create a new one.",
+            de "Diese Tokens erlöschen mit dem Konto. Für Programme, die Sie weiter nutzen, übernehmen Sie das Token oder legen Sie ein neues an.";
         open_tokens: en "Go to API tokens", de "Zu den API-Tokens";
         downloaded_backups: en "Downloaded backups", de "Heruntergeladene Sicherungen";
         leftover_backups_text:

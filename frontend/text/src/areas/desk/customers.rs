@@ -12,8 +12,11 @@ texts! {
             en "Edit customer details for order {number}",
             de "Kundendaten der Bestellung {number} bearbeiten";
         email_hint:
-            en "If you change this, you can resend the emails for this order.",
-            de "Nach einer Änderung können Sie die E-Mails zu dieser Bestellung erneut senden.";
+            en "If you change this, the order’s emails are sent again with a new link, and the old link stops working.",
+            de "Nach einer Änderung werden die E-Mails zur Bestellung mit einem neuen Link noch einmal gesendet. Der alte Link gilt dann nicht mehr.";
+        card_was_mailed:
+            en "This order has a gift card. If its email went to someone else, block and replace the card.",
+            de "Zu dieser Bestellung gehört ein Gutschein. Falls die E-Mail damit an jemand anderen ging, sperren und ersetzen Sie ihn.";
         invoice_stays(number):
             en "The name and address on invoice {number} won’t change until an administrator uses “Correct the invoice”.",
             de "Name und Anschrift auf der Rechnung {number} ändern sich erst, wenn ein Administrator „Rechnung korrigieren“ wählt.";
@@ -27,8 +30,8 @@ texts! {
             en "This order has been shipped or cancelled, so you can only change the email address.",
             de "Die Bestellung ist ausgeliefert oder storniert. Nur die E-Mail-Adresse lässt sich noch korrigieren.";
         too_late:
-            en "These details can’t be edited: the order has been shipped or cancelled, or has no customer details.",
-            de "Hier lässt sich nichts ändern: Die Bestellung ist ausgeliefert oder storniert, oder es gibt keine Kundendaten dazu.";
+            en "This order has no customer details that could be edited.",
+            de "Zu dieser Bestellung gibt es keine Kundendaten, die sich ändern ließen.";
         no_delivery:
             en "Country: you don’t deliver to this country. Add it under “Delivery” in the settings first.",
             de "Land: In dieses Land liefern Sie nicht. Fügen Sie es zuerst in den Einstellungen unter „Versand“ hinzu.";

@@ -40,6 +40,12 @@ texts! {
         also_in(orders):
             en "The same name, email address or phone number will remain in {orders}. To erase it all at once, go back and choose “Customer data request”.",
             de "Name, E-Mail-Adresse oder Telefonnummer stehen weiterhin in {orders}. Um alles auf einmal zu löschen, gehen Sie zurück und wählen Sie „Datenauskunft“.";
+        erases_other_parts(orders):
+            en "This order was split, so the data will also be erased from {orders}.",
+            de "Diese Bestellung wurde geteilt. Die Daten werden deshalb auch in {orders} gelöscht.";
+        open_parts(orders):
+            en "Not yet completed: {orders}. Without the customer’s data, you can’t deliver, send emails or chase payment.",
+            de "Noch nicht abgeschlossen: {orders}. Ohne die Kundendaten können Sie weder liefern noch E-Mails senden oder mahnen.";
         erased_one:
             en "The data has been erased from this order only. Search for the person’s name to find their other orders.",
             de "Die Daten wurden nur in dieser Bestellung gelöscht. Weitere Bestellungen der Person finden Sie über ihren Namen.";
@@ -64,8 +70,8 @@ texts! {
         delete_account: en "Delete the account…", de "Konto löschen …";
         account_question: en "Delete this account?", de "Dieses Konto löschen?";
         account_effect:
-            en "The account and its basket will be deleted, its lists emptied, and the customer’s data erased from its orders. Invoices keep their address. This can’t be undone.",
-            de "Das Konto und sein Warenkorb werden gelöscht, die Listen geleert und die Kundendaten aus den Bestellungen entfernt. Auf Rechnungen bleibt die Anschrift erhalten. Das lässt sich nicht rückgängig machen.";
+            en "The account and its basket will be deleted, the lists that it made emptied, and the customer’s data erased from its orders. Invoices keep their address. This can’t be undone.",
+            de "Das Konto und sein Warenkorb werden gelöscht, die selbst angelegten Listen geleert und die Kundendaten aus den Bestellungen entfernt. Auf Rechnungen bleibt die Anschrift erhalten. Das lässt sich nicht rückgängig machen.";
         delete_account_yes: en "Delete the account", de "Konto löschen";
         keep_account: en "Keep the account", de "Konto behalten";
         account_deleted: en "The account has been deleted.", de "Das Konto wurde gelöscht.";

@@ -349,8 +349,8 @@ texts! {
             en "The order hasn’t been placed yet. Copies that are no longer available have been removed from it: {titles}.",
             de "Die Bestellung wurde noch nicht aufgegeben. Nicht mehr verfügbare Exemplare wurden daraus entfernt: {titles}.";
         ordered_before:
-            en "An earlier version of this list has already been placed as an order. Check under Orders before you place this one too.",
-            de "Aus einer früheren Fassung dieser Liste wurde bereits eine Bestellung angelegt. Sehen Sie unter „Bestellungen“ nach, bevor Sie auch diese aufgeben.";
+            en "This list has already been placed as an order, with other books or details. Check under Orders before you place this one too.",
+            de "Aus dieser Liste wurde bereits eine Bestellung mit anderen Büchern oder Angaben angelegt. Sehen Sie unter „Bestellungen“ nach, bevor Sie auch diese aufgeben.";
         order_again:
             en "The order hasn’t been confirmed yet. Place it again in a moment; this won’t create a duplicate.",
             de "Die Bestellung ist noch nicht bestätigt. Geben Sie sie gleich noch einmal auf; sie wird nicht doppelt angelegt.";

@@ -143,8 +143,8 @@ texts! {
             en "Order {order} no longer needs {copies} × {title}, which should be put aside for {next} instead.",
             de "Bestellung {order} braucht {copies} × {title} nicht mehr. Bitte stattdessen für {next} zurücklegen.";
         other_part:
-            en "This order was split. The other order has its own copy of the customer’s details, so do the same there.",
-            de "Diese Bestellung wurde geteilt. Die Kundendaten sind in der anderen Bestellung separat gespeichert; wiederholen Sie den Schritt daher dort.";
+            en "This order was split, and your changes apply to the other part too. If that has left already, only its email address changes.",
+            de "Diese Bestellung wurde geteilt. Ihre Änderungen gelten auch für den anderen Teil. Ist er schon ausgeliefert, ändert sich dort nur die E-Mail-Adresse.";
 
         replace: en "A copy is damaged or missing", de "Ein Exemplar ist beschädigt oder fehlt";
         replace_hint:

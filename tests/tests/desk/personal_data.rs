@@ -1,0 +1,5 @@
+//! With default settings, a customer's details, lists and account reach no other person.
+
+mod accounts;
+mod corrections;
+mod repeated_keys;
