@@ -53,7 +53,8 @@ fn a_shop_for_containers_gets_its_opening_stock_only_once() {
     let data = folder.path().join("data");
     fs::create_dir_all(data.join("shared")).expect("created");
     fs::write(folder.path().join("env.cfg"), include_str!("../../packaging/container/env.cfg")).expect("written");
-    fs::write(folder.path().join("stock.csv"), "sku,title,topic,price,units\nA1,Emma,novels,10,1\n").expect("written");
+    fs::write(folder.path().join("stock.csv"), "sku,title,authors,price,units\nA1,Emma,Jane Austen,10,1\n")
+        .expect("written");
     let create = || output_of(bookend(folder.path()).args(["create", "--stock", "stock.csv"]));
     assert!(create().contains("opening stock"));
     assert!(data.join("shared/cluster.token").exists() && !data.join("cluster.token").exists());
@@ -61,6 +62,23 @@ fn a_shop_for_containers_gets_its_opening_stock_only_once() {
     fs::remove_dir_all(data.join("catalogA")).expect("the catalog has data");
     assert_eq!(create(), "The shop exists already.\n");
     assert!(!data.join("catalogA").exists());
+}
+
+#[test]
+fn an_opening_stock_with_questions_is_refused_until_it_is_corrected() {
+    let folder = tempfile::tempdir().expect("a folder");
+    fs::create_dir_all(folder.path().join("data/shared")).expect("created");
+    fs::write(folder.path().join("env.cfg"), include_str!("../../packaging/container/env.cfg")).expect("written");
+    let create = |rows: &str| {
+        fs::write(folder.path().join("stock.csv"), format!("sku,title,tax_class,price,units\n{rows}"))
+            .expect("written");
+        bookend(folder.path()).args(["create", "--stock", "stock.csv"]).output().expect("the program can be run")
+    };
+    let refusal = create("M1,Mug,,9,1\nB1,Bag,standard,0,1\n");
+    let error = String::from_utf8_lossy(&refusal.stderr);
+    assert!(!refusal.status.success() && error.contains("price of zero") && error.contains("\"Mug\""), "{error}");
+    let output = create("M1,Mug,standard,9,1\n");
+    assert!(String::from_utf8_lossy(&output.stdout).contains("opened with 1 titles"), "{output:?}");
 }
 
 #[tokio::test]

@@ -75,7 +75,7 @@ enum Command {
         #[arg(long, value_parser = book_files::encoding)]
         encoding: Option<&'static Encoding>,
         /// The price of new books in a file without prices, such as a library export.
-        #[arg(long)]
+        #[arg(long, value_parser = Money::typed)]
         price: Option<Money>,
         /// The currency of the prices to import, such as EUR. Amounts are not converted. Default: the shop's.
         #[arg(long)]

@@ -196,6 +196,12 @@ fn imports() -> Vec<Endpoint> {
         internal(paths::REPEAT_IMPORT).post(imports::begin_again).example(examples::FILE),
         internal(paths::CANCEL_IMPORT).post(imports::cancel),
         internal(paths::UNDO_IMPORT).post(imports::undo).example(r#""Ann""#),
+        internal(paths::IMPORT_RECORD)
+            .body_up_to(BATCH_BYTES)
+            .put(imports::take_record_part)
+            .example("{}\n")
+            .post(imports::record)
+            .example(examples::IMPORT_STATUS),
         internal(paths::IMPORT_TAGS).get(imports::tags),
         internal(paths::BEGIN_COVERS).post(imports::begin_covers),
         internal(paths::NEXT_COVERS).post(imports::next_covers).example(r#"[{"item":4294967000,"error":null}]"#),
@@ -240,6 +246,9 @@ mod examples {
     pub(super) const BLOCK: &str = r#"{"changes":[["00000000-0000-4000-8000-000000000001","block"]],"by":"x"}"#;
     pub(super) const COUNT: &str = r#"{"key":"k","books":{"4294967000":{"counted":3,"expected":2}},"force":false,"cause":{"by":"x","way":"edit"}}"#;
     pub(super) const BOOKS: &str = r#"[{"id":4294967000,"fields":{"title":"A title","authors":"B","year":1900,"language":"en","topic":"c","cost":12.5},"units":1}]"#;
+    pub(super) const IMPORT_STATUS: &str = r#"{"id":"00000000-0000-4000-8000-000000000001","phase":"done","began_ms":0,
+        "wanted":{"name":"books.csv","by":"x","map":"","currency":"","check_only":false,"skip_bad":false},
+        "bytes":0,"read":0,"good":1,"bad":0,"done":1,"added":0,"changed":1,"recounted":0,"uncounted":0,"not_counted":[]}"#;
     pub(super) const FILE: &str =
         r#"{"name":"books.csv","by":"x","map":"title=Titel","currency":"EUR","check_only":true,"skip_bad":false}"#;
 }

@@ -7,6 +7,7 @@
 //! Only one import runs at a time in the whole shop: [`turn`] has the queue, and a [`Ticket`] is a place in it.
 
 mod catalogs;
+mod command_record;
 mod deletions;
 mod doubts;
 mod file;
@@ -17,6 +18,7 @@ mod importer;
 mod job;
 mod list;
 mod matching;
+mod opening;
 mod options;
 mod parts;
 mod plan;
@@ -29,9 +31,11 @@ mod ticket;
 mod turn;
 mod undo;
 
+pub(crate) use command_record::{CommandRecord, RecordFile};
 pub(crate) use file::CheckedFile;
 pub(crate) use follow_up::is_address;
 pub(crate) use importer::{Importer, Stopped};
+pub(crate) use opening::settle_opening_stock;
 pub(crate) use parts::{BATCH, part};
 pub(crate) use plan::Plan;
 pub(crate) use settings::{Preparation, SettingsSource};
@@ -134,20 +138,12 @@ impl Imports {
         options::check(&options)?;
         fs::create_dir_all(&self.inner.directory).map_err(|error| job::no_room(&error))?;
         let id = Uuid::new_v4();
-        let path = self.inner.directory.join(id.simple().to_string());
+        let path = self.path_of(id);
         let mut jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
         if jobs.values().filter(|job| !job.is_over()).count() >= MAX_ACTIVE {
             return Err(Problem::from_message(429, ProblemKind::TooManyImports, ImportError::Busy));
         }
-        // Checks must not push out the imports that can be undone.
-        for has_undo in [false, true] {
-            let over = jobs.values().filter(|job| job.is_over()).map(|job| job.status());
-            let mut over: Vec<_> = over.filter(|status| status.undo.is_some() == has_undo).collect();
-            over.sort_by_key(|status| std::cmp::Reverse(status.began_ms));
-            for job in over.iter().skip(MAX_REMEMBERED).filter_map(|status| jobs.remove(&status.id)) {
-                self.inner.runtime.spawn_blocking(move || history::remove(&job.path()));
-            }
-        }
+        self.prune(&mut jobs);
         let kept: Vec<_> = jobs.values().filter(|job| job.status().is_kept).collect();
         if kept.len() >= MAX_ACTIVE {
             let oldest = kept.into_iter().min_by_key(|job| job.status().began_ms).cloned();
@@ -160,6 +156,23 @@ impl Imports {
         jobs.insert(id, job.clone());
         self.inner.runtime.spawn(essential(watch_upload(UPLOAD_TIMEOUT, job)));
         Ok(id)
+    }
+
+    fn path_of(&self, id: Uuid) -> PathBuf {
+        self.inner.directory.join(id.simple().to_string())
+    }
+
+    /// Forgets the oldest finished imports.
+    fn prune(&self, jobs: &mut BTreeMap<Uuid, Arc<Job>>) {
+        // Checks must not push out the imports that can be undone.
+        for has_undo in [false, true] {
+            let over = jobs.values().filter(|job| job.is_over()).map(|job| job.status());
+            let mut over: Vec<_> = over.filter(|status| status.undo.is_some() == has_undo).collect();
+            over.sort_by_key(|status| std::cmp::Reverse(status.began_ms));
+            for job in over.iter().skip(MAX_REMEMBERED).filter_map(|status| jobs.remove(&status.id)) {
+                self.inner.runtime.spawn_blocking(move || history::remove(&job.path()));
+            }
+        }
     }
 
     /// Writes a part of a file that begins at `from`. Repeating a part changes nothing.

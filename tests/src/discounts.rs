@@ -1,6 +1,6 @@
 //! Staff put books on sale and make discount codes, and programs use the codes.
 
-use crate::service::{Service, until_status};
+use crate::service::{Service, until_available, until_status};
 use crate::{Answer, hidden};
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -17,10 +17,15 @@ pub async fn put_on_sale(service: &Service, fields: &[(&str, &str)]) -> Answer {
     service.follows(SALE, &[fields, &[("what", "save"), ("previewed", &digest)]].concat()).await
 }
 
-/// Saves a code. `benefit` is `percent`, `amount` or `free-delivery`.
+/// Saves a code, and confirms it if the desk asks. `benefit` is `percent`, `amount` or `free-delivery`.
 pub async fn save_code(service: &Service, name: &str, benefit: &str, value: &str, more: &[(&str, &str)]) -> Answer {
     let fields = [("name", name), ("benefit", benefit), ("value", value)];
-    service.follows("/desk/discounts/code", &[&fields[..], more].concat()).await
+    let form = [&fields[..], more].concat();
+    let answer = until_available(async || service.posts("/desk/discounts/code", &form).await).await;
+    match hidden(&answer.text, "confirmed") {
+        Some(terms) => service.follows("/desk/discounts/code", &[&form[..], &[("confirmed", &terms)]].concat()).await,
+        None => service.desk.opens(answer.has_status(303).header("location")).await,
+    }
 }
 
 /// Orders copies of books through the API with a code, and expects this status.

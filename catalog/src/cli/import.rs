@@ -7,7 +7,9 @@ mod report;
 
 use super::covers::Covers;
 use super::progress::Progress;
-use crate::imports::{AGAIN, CheckedFile, Importer, Plan, Preparation, SettingsSource, Stopped, count_key};
+use crate::imports::{
+    AGAIN, CheckedFile, CommandRecord, Importer, Plan, Preparation, SettingsSource, Stopped, count_key,
+};
 use anstream::{eprintln, println};
 use book_files::{Books, ReadOptions};
 use domain::OperatorName;
@@ -16,6 +18,7 @@ use serve::command_line::{Fatal, ReplicaConfig};
 use std::path::Path;
 use std::sync::Arc;
 use tokio::signal::ctrl_c;
+use wire::import::ImportOptions;
 
 /// What to do with a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,9 +65,6 @@ pub(crate) async fn import(
     if choices.task != Task::ImportWithCovers {
         file.note_outside_covers();
     }
-    for question in &file.optional_questions {
-        eprintln!("{}", answers::describe(question));
-    }
     let members = configs.iter().map(|config| config.member.clone()).collect();
     let key = choices.is_count.then(|| count_key(path)).transpose();
     let key = key.map_err(|error| Fatal::Failed(format!("{}: {error}", path.display())))?;
@@ -90,15 +90,23 @@ pub(crate) async fn import(
 }
 
 async fn import_checked(file: &Arc<CheckedFile>, mut importer: Importer, choices: &Choices) -> Result<(), Fatal> {
+    let mut record = CommandRecord::new(ImportOptions {
+        name: file.path.file_name().map_or_default(|name| name.to_string_lossy().into_owned()),
+        by: choices.by.clone(),
+        is_count: choices.is_count,
+        supplier: choices.supplier.clone().unwrap_or_default(),
+        ..ImportOptions::default()
+    })?;
     let ticket = importer.ticket();
     ticket.wait_for_turn(waiting_message()).await?;
     let mut covers = (choices.task == Task::ImportWithCovers).then(|| Covers::new(&file.path, file.outside_covers));
     let work = Box::pin(async {
-        let plan = plan(file, &importer).await?;
+        let plan = plan(file, &importer, Some(&record.log_path())).await?;
         if !plan.preview.questions.is_empty() {
             report::print_preview(&plan.preview, choices.is_count);
             return answers::ask(&plan.preview.questions);
         }
+        record.begin(&importer, file, &plan).await?;
         let mut progress = Progress::new("importing", "books", file.good);
         importer.import_file(file, plan, |rows, _| progress.report(rows)).await?;
         progress.done();
@@ -112,6 +120,9 @@ async fn import_checked(file: &Arc<CheckedFile>, mut importer: Importer, choices
     // An import that fails also prints what it has imported.
     let tally = importer.tally();
     report::print_result(file, tally);
+    if record.end(&importer, file, done.is_ok()).await {
+        println!("You can undo the changes at the desk, under Books › Import.");
+    }
     let without = covers.map_or(0, Covers::done) + tally.failed_covers.number;
     done?;
     match tally.count.failures.len() {
@@ -138,9 +149,9 @@ fn check(path: &Path, preparation: Preparation) -> Result<CheckedFile, Fatal> {
     )))
 }
 
-async fn plan(file: &Arc<CheckedFile>, importer: &Importer) -> Result<Plan, Fatal> {
+async fn plan(file: &Arc<CheckedFile>, importer: &Importer, log: Option<&Path>) -> Result<Plan, Fatal> {
     let mut progress = Progress::new("comparing", "books", file.good);
-    let plan = importer.plan(file, None, |rows| progress.report(rows)).await?;
+    let plan = importer.plan(file, log, |rows| progress.report(rows)).await?;
     progress.done();
     plan.ok_or_else(|| Fatal::Failed(format!("interrupted. {AGAIN}")))
 }
@@ -152,7 +163,7 @@ async fn preview(file: &Arc<CheckedFile>, importer: Result<Importer, Stopped>, i
     match importer {
         Err(error) => eprintln!("The file was not compared with the shop: {error}"),
         Ok(importer) => {
-            let preview = plan(file, &importer).await?.preview;
+            let preview = plan(file, &importer, None).await?.preview;
             report::print_preview(&preview, is_count);
             questions = preview.questions;
         }

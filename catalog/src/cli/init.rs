@@ -5,6 +5,7 @@
 
 use crate::currency::{Currency, check_currency, named_currency};
 use crate::followers::ChangedBooks;
+use crate::imports::settle_opening_stock;
 use crate::samples;
 use crate::store::{CatalogTables, JOURNALLED, KIND, Store};
 use anstream::println;
@@ -16,12 +17,18 @@ use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Readiness, clock};
 use std::path::Path;
 use stock::command::{Command, NewBook, Reply, Shelved};
+use wire::import::Question;
 
 const BATCH: usize = 1000;
 
 pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<(), Fatal> {
     let named = named_currency()?;
-    let (books, name) = (read(seed, named.clone())?, &config.member.name);
+    let name = &config.member.name;
+    let (books, questions) = read(seed, named.clone())?;
+    // A refusal must leave no data behind, or the next start would take the shop for an existing one.
+    if !KIND.place(config).exists() {
+        refuse(&questions)?;
+    }
     KIND.admit(config)?;
     check_currency(&KIND.place(config))?;
     let caller = Caller::new(&config.secrets, name);
@@ -31,6 +38,9 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
     let (replica, writer) = Replica::start(Setup::new(config, JOURNALLED, None), tables, caller, readiness)?;
     let mut total = Shelved::default();
     let is_open = replica.is_shared() && Store::from_replica(&replica).last_id().await?.is_some();
+    if replica.is_shared() && !is_open {
+        refuse(&questions)?;
+    }
     // Shared tables get the whole opening stock in one batch, or none of it: another machine may have added the existing books.
     let size = if replica.is_shared() { books.len().max(1) } else { BATCH };
     for batch in books.chunks(size).filter(|_| !is_open) {
@@ -56,31 +66,43 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
     Ok(())
 }
 
-/// Reads the books of the file. Books without an id get the numbers above the highest id in the file, the same ones at each
-/// call.
-fn read(seed: Option<&Path>, shop_currency: Option<String>) -> Result<Vec<NewBook>, Fatal> {
+/// Fails if the file raises questions, because only an import can take their answers.
+fn refuse(questions: &[Question]) -> Result<(), Fatal> {
+    super::import::answers::ask(questions).map_err(|questions| {
+        Fatal::Failed(format!(
+            "{questions}\nThese flags belong to `bookend catalog import`. Correct the file, or open the shop without it and \
+             import it afterwards"
+        ))
+    })
+}
+
+/// Reads the books of the file, and what an import would ask about them. Books without an id get the numbers above the highest id
+/// in the file, the same ones at each call.
+fn read(seed: Option<&Path>, shop_currency: Option<String>) -> Result<(Vec<NewBook>, Vec<Question>), Fatal> {
     let Some(path) = seed else {
         let books =
             Books::read(samples::FILE, &ReadOptions::default()).map_err(|bad| Fatal::Failed(bad.to_string()))?;
-        let mut books = numbered(books, Fatal::Failed)?;
+        let (mut books, _) = numbered(books, Fatal::Failed)?;
         let currency = shop_currency.unwrap_or_default();
         for book in &mut books {
             book.fields.cost = book.fields.cost.map(|price| round_price(price, &currency));
         }
-        return Ok(books);
+        return Ok((books, Vec::new()));
     };
     let books = super::import::open(path, &ReadOptions { shop_currency, ..ReadOptions::default() })?;
     numbered(books, |error| Fatal::Failed(format!("{}: {error}", path.display())))
 }
 
-fn numbered(mut books: Books, failed: impl Fn(String) -> Fatal) -> Result<Vec<NewBook>, Fatal> {
+fn numbered(mut books: Books, failed: impl Fn(String) -> Fatal) -> Result<(Vec<NewBook>, Vec<Question>), Fatal> {
     let read: Vec<FiledBook> = books.by_ref().collect::<Result<_, _>>().map_err(|bad| failed(bad.to_string()))?;
     if let Some(book) = read.iter().find(|book| !book.is_complete()) {
         return Err(failed(format!("{}: a new book needs a title and a price", book.at)));
     }
     let mut next = books.highest().map_or(0, |highest| highest.0);
     let repeated = books.repeated();
-    let numbered = read.into_iter().map(|book| repeated.add_to(book)).map(|FiledBook { id, fields, units, .. }| {
+    let mut read: Vec<FiledBook> = read.into_iter().map(|book| repeated.add_to(book)).collect();
+    let questions = settle_opening_stock(&mut read, &books);
+    let numbered = read.into_iter().map(|FiledBook { id, fields, units, .. }| {
         let id = if let Some(id) = id {
             id
         } else {
@@ -91,5 +113,5 @@ fn numbered(mut books: Books, failed: impl Fn(String) -> Fatal) -> Result<Vec<Ne
         };
         Ok(NewBook { id, fields, units, drawn: false })
     });
-    numbered.collect()
+    Ok((numbered.collect::<Result<_, Fatal>>()?, questions))
 }

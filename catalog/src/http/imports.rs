@@ -2,6 +2,7 @@
 
 use super::AppState;
 use super::handover::Home;
+use crate::imports::RecordFile;
 use actix_web::HttpResponse;
 use actix_web::web::{Bytes, Data, Json, Path};
 use domain::message::Message;
@@ -152,6 +153,36 @@ pub(super) async fn take(
     part: Bytes,
 ) -> Result<HttpResponse, Refusal> {
     app.imports.take(named(&id)?, from.0.from, part.to_vec()).await.map_err(Refusal)?;
+    Ok(HttpResponse::NoContent().finish())
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct RecordPart {
+    file: RecordFile,
+    from: u64,
+}
+
+/// Appends a part to a file that the undo of a command's import needs.
+pub(super) async fn take_record_part(
+    _: Insider,
+    app: Data<AppState>,
+    id: Path<String>,
+    query: input::Query<RecordPart>,
+    part: Bytes,
+) -> Result<HttpResponse, Refusal> {
+    app.imports.take_record_part(named(&id)?, query.0.file, query.0.from, &part).await?;
+    Ok(HttpResponse::NoContent().finish())
+}
+
+/// Stores the status of a command's import.
+pub(super) async fn record(
+    _: Insider,
+    app: Data<AppState>,
+    id: Path<String>,
+    status: input::Json<Status>,
+) -> Result<HttpResponse, Refusal> {
+    app.imports.record(Status { id: named(&id)?, ..status.0 }).await?;
     Ok(HttpResponse::NoContent().finish())
 }
 

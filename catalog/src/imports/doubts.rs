@@ -58,7 +58,7 @@ impl Doubts {
             return;
         }
         let category = fields.topic.clone().unwrap_or_default();
-        match reading.answers.goods.get(&category).copied().or(reading.answers.all_goods.then_some(true)) {
+        match reading.answers.goods.get(&category).copied().or(reading.answers.all_goods) {
             Some(true) => {
                 fields.format = Some(Format::Other);
                 fields.authors = None;

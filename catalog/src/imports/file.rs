@@ -34,7 +34,6 @@ pub(crate) struct CheckedFile {
     pub(crate) broken: Option<BadRow>,
     pub(crate) notes: Vec<Message>,
     pub(super) questions: Vec<Question>,
-    pub(crate) optional_questions: Vec<Question>,
     pub(super) has_unknown_columns: bool,
     /// The system whose export it is.
     pub(super) export: Option<&'static str>,
@@ -93,7 +92,6 @@ impl CheckedFile {
             off_sale: books.off_sale().clone(),
             notes,
             questions: books.questions(),
-            optional_questions: books.optional_questions(),
             export: books.export(),
             has_unknown_columns: books.has_unknown_columns(),
             highest: books.highest(),

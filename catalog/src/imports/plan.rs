@@ -13,19 +13,17 @@ use domain::Format;
 use domain::message::ImportError;
 use domain::promotion::Promotion;
 use domain::tax::TaxClass;
-use domain::{Condition, IdempotencyKey, ItemId, ItemState};
+use domain::{Condition, IdempotencyKey, ItemId, ItemState, Money};
 use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::sync::Arc;
 use stock::Fields;
-use wire::import::{Preview, Question};
+use wire::import::Preview;
 use wire::supplier_list::SupplierList;
 
 pub(crate) struct Plan {
     pub(crate) preview: Preview,
-    /// The questions that only a check at the desk asks, so that scripts keep working. The preview warns of the same.
-    pub(super) desk_questions: Vec<Question>,
     pub(super) effects: Effects,
     rows: VecDeque<RowPlan>,
     /// The books that several rows are about, each merged into one. Later rows win.
@@ -57,6 +55,7 @@ struct ResolvedFields {
     /// Which of the [`droppable_texts`] the row keeps.
     has_texts: [bool; 11],
     format: Option<Format>,
+    cost: Option<Money>,
     has_on_sale: bool,
     has_sale: bool,
     clears_publisher: bool,
@@ -88,6 +87,7 @@ impl ResolvedFields {
             units: book.units,
             has_texts: droppable_texts(&mut book.fields).map(|text| text.is_some()),
             format: book.fields.format,
+            cost: book.fields.cost,
             has_on_sale: book.fields.on_sale.is_some(),
             has_sale: book.fields.sale.is_some(),
             clears_publisher: book.fields.publisher.as_deref() == Some(""),
@@ -104,6 +104,7 @@ impl ResolvedFields {
             text.take_if(|_| !is_kept);
         }
         fields.format = self.format;
+        fields.cost = self.cost;
         fields.on_sale.take_if(|_| !self.has_on_sale);
         fields.sale.take_if(|_| !self.has_sale);
         if self.clears_publisher {
@@ -209,7 +210,7 @@ impl Catalogs {
                     .supplier
                     .as_ref()
                     .zip(last_list.as_ref())
-                    .map(|(supplier, last)| ListPass::new(supplier, last)),
+                    .map(|(supplier, last)| ListPass::new(supplier, last, &file.reading)),
                 rows: VecDeque::new(),
                 seen: HashSet::new(),
                 merged: BTreeMap::new(),
@@ -375,12 +376,9 @@ impl Pass<'_> {
             log.sync().await?;
         }
         let update = self.list.map(|list| list.finish(self.file));
-        let desk_questions =
-            self.file.optional_questions.clone().into_iter().chain(self.preview.doubts.questions()).collect();
         let preview = self.preview.finish(self.file, update.as_ref());
         Ok(Plan {
             preview,
-            desk_questions,
             effects: self.effects,
             rows: self.rows,
             merged,

@@ -189,8 +189,8 @@ impl PreviewBuilder {
             | Question::MissingQuantities(_)
             | Question::ZeroPrices(_)
             | Question::WithoutIsbn(_)
-            | Question::Promotions(_) => false,
-            Question::PriceColumn { .. }
+            | Question::Promotions(_)
+            | Question::PriceColumn { .. }
             | Question::Vocabulary { .. }
             | Question::SilentList(_)
             | Question::MissedChanges
@@ -205,7 +205,8 @@ impl PreviewBuilder {
             Question::TenfoldPrices(self.preview.tenfold),
         ];
         let about_list = list.into_iter().flat_map(|list| list.questions.clone());
-        let questions = about_shop.into_iter().chain(file.questions.clone()).chain(about_list);
+        let questions =
+            about_shop.into_iter().chain(file.questions.clone()).chain(about_list).chain(self.doubts.questions());
         let mut questions: Vec<_> = questions.filter(|question| self.is_open(question, file)).collect();
         // Until the columns are clear, neither the prices nor the availability are those that will count.
         let has_unclear_columns = questions.iter().any(Question::is_about_layout);

@@ -2,7 +2,7 @@
 
 use super::job::Job;
 use super::undo::write_error;
-use super::{CheckedFile, Importer, Preparation, SettingsSource, Stopped, history};
+use super::{CheckedFile, Importer, Plan, Preparation, SettingsSource, Stopped, history};
 use crate::peers::Peers;
 use book_files::ReadOptions;
 use domain::message::{ImportError, Message};
@@ -70,9 +70,8 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers, preparation: Preparatio
     let file = Arc::new(file);
     if options.check_only {
         if let Ok(importer) = importer
-            && let Some(mut plan) = importer.plan(&file, None, |_| !job.is_cancelled()).await?
+            && let Some(plan) = importer.plan(&file, None, |_| !job.is_cancelled()).await?
         {
-            plan.preview.questions.append(&mut plan.desk_questions);
             job.update(|status| status.preview = Some(plan.preview));
         }
         return Ok(());
@@ -133,15 +132,7 @@ async fn import(job: &Job, peers: &Peers, importer: &mut Importer, file: &Arc<Ch
         });
         return Ok(());
     }
-    let replaced_list =
-        plan.lists.as_ref().filter(|[last, next]| plan.preview.changed > 0 || last.digest() != next.digest());
-    if let Some([last, next]) = replaced_list {
-        tokio::fs::write(history::list_path(&file.path), last.clone().into_bytes()).await.map_err(write_error)?;
-        // An import that changes only books still renews the list's date, which its undo takes back.
-        let digest = if last.digest() == next.digest() { next.dated_digest() } else { next.digest() };
-        job.update(|status| status.list_digest = digest);
-    }
-    if plan.preview.changed > 0 || replaced_list.is_some() {
+    if prepare_undo(job, &plan).await? {
         let after_crash = Status {
             phase: Phase::Stopped(ImportError::Restarted.into()),
             undo: Some(Undo::default()),
@@ -160,6 +151,19 @@ async fn import(job: &Job, peers: &Peers, importer: &mut Importer, file: &Arc<Ch
     let covers = if file.offers_covers() { importer.missing_covers().await } else { Vec::new() };
     job.keep_follow_up(covers, std::mem::take(&mut importer.tags));
     Ok(())
+}
+
+/// Writes the supplier's list that a plan replaces beside its log of changes. Returns whether the import will need an undo.
+pub(super) async fn prepare_undo(job: &Job, plan: &Plan) -> Result<bool, Stopped> {
+    let replaced_list =
+        plan.lists.as_ref().filter(|[last, next]| plan.preview.changed > 0 || last.digest() != next.digest());
+    if let Some([last, next]) = replaced_list {
+        tokio::fs::write(history::list_path(&job.path()), last.clone().into_bytes()).await.map_err(write_error)?;
+        // An import that changes only books still renews the list's date, which its undo takes back.
+        let digest = if last.digest() == next.digest() { next.dated_digest() } else { next.digest() };
+        job.update(|status| status.list_digest = digest);
+    }
+    Ok(plan.preview.changed > 0 || replaced_list.is_some())
 }
 
 /// Takes back the changes of an import, in its turn among the imports.
@@ -197,7 +201,7 @@ async fn undo_all(job: &Job, importer: &mut Importer, settings: &SettingsSource)
 }
 
 /// If this fails, a restart finds the status from before the import, which can be undone as well.
-async fn save_result(job: &Job, status: Status) {
+pub(super) async fn save_result(job: &Job, status: Status) {
     if status.undo.is_some()
         && let Err(error) = history::save(&job.path(), &status).await
     {

@@ -146,11 +146,6 @@ impl Books {
         }
     }
 
-    /// The questions about the authors and the sales of an export, from the rows so far. A command imports without answers to them.
-    pub fn optional_questions(&self) -> Vec<Question> {
-        if let Format::Table(table) = &self.format { table.optional_questions() } else { Vec::new() }
-    }
-
     /// The system whose export the file is, by its name in a mapping.
     pub fn export(&self) -> Option<&'static str> {
         if let Format::Table(table) = &self.format { table.export() } else { None }

@@ -265,11 +265,8 @@ impl Table {
     pub(super) fn questions(&self) -> Vec<Question> {
         let vocabularies = self.list.iter().flat_map(ListColumns::questions);
         let columns = self.dropped.questions().chain(self.taxes.question());
-        self.prices.question().into_iter().chain(vocabularies).chain(columns).collect()
-    }
-
-    pub(super) fn optional_questions(&self) -> Vec<Question> {
-        self.authors.question().into_iter().chain(self.promotions.question()).collect()
+        let export = self.authors.question().into_iter().chain(self.promotions.question());
+        self.prices.question().into_iter().chain(vocabularies).chain(columns).chain(export).collect()
     }
 
     /// The system whose export it is, by its name in a mapping.

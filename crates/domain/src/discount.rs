@@ -130,14 +130,6 @@ impl DiscountReason {
             Self::Other => "other",
         }
     }
-
-    /// Whether the laws on fixed book prices make an exception for it. How much they allow is left to staff.
-    pub const fn lifts_cap(self) -> bool {
-        match self {
-            Self::Library | Self::School | Self::Damaged => true,
-            Self::Teacher | Self::BookGroup | Self::RegularCustomer | Self::Staff | Self::Other => false,
-        }
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -1,5 +1,11 @@
 //! Money: whole minor units, never a float, with the JSON form of the classic API.
 
+mod plausible;
+mod typed;
+
+pub use plausible::AmountKind;
+pub use typed::GROUPS;
+
 use crate::NotValid;
 use crate::message::ValueError;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -37,14 +43,6 @@ impl Money {
     /// Whether the amount is zero.
     pub const fn is_zero(&self) -> bool {
         self.0 == 0
-    }
-
-    /// Parses an amount as people type it: `12.50`, `12,50` or `12,50 €`.
-    ///
-    /// # Errors
-    /// If the text is not a valid amount.
-    pub fn typed(text: &str) -> Result<Self, NotValid> {
-        text.trim().trim_matches(['€', '£', '$', '¥']).trim().replacen(',', ".", 1).parse()
     }
 
     /// Returns the price of this many units, in cents. The type is wider, because a total can exceed the highest price.
@@ -194,14 +192,6 @@ impl Money {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_typed_amount_may_have_a_decimal_comma_but_no_separator_of_thousands() {
-        let typed = |text| Money::typed(text).map(Money::cents);
-        assert_eq!((typed(" 19,90 "), typed("19.9"), typed("19")), (Ok(1990), Ok(1990), Ok(1900)));
-        assert_eq!((typed("19,90 €"), typed("$19.90")), (Ok(1990), Ok(1990)));
-        assert!(typed("1,000").is_err() && typed("1.000,50").is_err() && typed("").is_err());
-    }
 
     #[test]
     fn json_shows_whole_amounts_without_and_others_with_decimals() {

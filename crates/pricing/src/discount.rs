@@ -107,6 +107,7 @@ pub enum Inapplicable {
 pub type Article<'a> = (&'a ItemState, QuoteLine);
 
 impl Discount {
+    /// `rules` have the cap of the reason.
     pub fn by_staff(reason: DiscountReason, benefit: Benefit, rules: DiscountRules) -> Self {
         Self {
             name: DiscountName::Staff(reason),
@@ -114,7 +115,7 @@ impl Discount {
             scope: Scope::Everything,
             page_books: BTreeSet::new(),
             minimum: Money::default(),
-            rules: DiscountRules { cap: if reason.lifts_cap() { DiscountCap(None) } else { rules.cap }, ..rules },
+            rules,
             draw: None,
         }
     }

@@ -154,6 +154,8 @@ pub const BEGIN_IMPORT: &str = "/internal/imports/{id}/begin";
 pub const REPEAT_IMPORT: &str = "/internal/imports/{id}/again";
 pub const CANCEL_IMPORT: &str = "/internal/imports/{id}/cancel";
 pub const UNDO_IMPORT: &str = "/internal/imports/{id}/undo";
+/// Takes the files and the status that let the desk undo an import by a command.
+pub const IMPORT_RECORD: &str = "/internal/imports/{id}/record";
 /// Lists the tags in the file of an import, with their books.
 pub const IMPORT_TAGS: &str = "/internal/imports/{id}/tags";
 /// Claims the missing covers of an import for a command that fetches them.
@@ -353,6 +355,11 @@ pub fn repeat_import(id: Uuid) -> String {
 /// Returns [`CANCEL_IMPORT`] with its parameter.
 pub fn cancel_import(id: Uuid) -> String {
     fill(CANCEL_IMPORT, id)
+}
+
+/// Returns [`IMPORT_RECORD`] with its parameter.
+pub fn import_record(id: Uuid) -> String {
+    fill(IMPORT_RECORD, id)
 }
 
 /// Returns [`UNDO_IMPORT`] with its parameter.

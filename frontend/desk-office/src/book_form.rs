@@ -7,6 +7,7 @@
 
 mod lookup;
 mod parse;
+mod questions;
 mod used_copy;
 
 use crate::book_price::tax_class_name;
@@ -447,7 +448,7 @@ pub(super) async fn save(SellerForm(desk, values): SellerForm<Values>) -> PageRe
     let same_isbn = StockedIsbn::load(&desk.shop, form.isbn().filter(|_| is_used_copy)).await?;
     let (status, reason, errors) = match form
         .parse(desk.who())
-        .and_then(|entry| form.confirm_price(entry, same_isbn.as_ref()))
+        .and_then(|entry| form.confirm(entry, same_isbn.as_ref()))
     {
         Err(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
         Ok(entry) => match form.store(entry).await {

@@ -16,7 +16,8 @@ use actix_web::web::Path;
 use askama::Template;
 use desk::access::{AdministratorForm, Desk, Seller};
 use desk::page::{DeskFrame, Notice, PageResult, Section};
-use desk::price::parse_price;
+use desk::price::{amount_question, parse_price};
+use domain::money::AmountKind;
 use domain::{IdempotencyKey, ItemId, Money, Problem, ProblemKind, offers};
 use serde::Deserialize;
 use session::Seen;
@@ -100,13 +101,19 @@ impl BookChangeForm {
     /// Returns the question about a new price that the operator still has to confirm, and that price in cents.
     async fn price_question(&self, desk: &Desk, id: ItemId) -> Option<(String, u32)> {
         let shop = &desk.shop;
-        let (old, new) = (Money::from_cents(self.was?.into()).ok()?, Money::typed(&self.value).ok()?);
+        let old = Money::from_cents(self.was?.into()).ok()?;
+        let new = parse_price(desk.texts, &shop.currency, &self.value).ok()?;
         let money = |price: Money| desk.money(price.cents().into());
         if self.confirmed == Some(new.cents()) {
             return None;
         }
         if old.differs_tenfold(new) {
             return Some((desk.texts.desk_books().price_jump(money(old), money(new)), new.cents()));
+        }
+        let is_dear_book = !old.is_zero() && AmountKind::BookPrice.is_implausible(old, &shop.currency);
+        let question = amount_question(desk.texts, &shop.currency, AmountKind::BookPrice, new);
+        if let Some(question) = question.filter(|_| !is_dear_book) {
+            return Some((question, new.cents()));
         }
         let seen = Seen::default();
         let copy =

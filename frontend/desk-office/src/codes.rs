@@ -162,12 +162,13 @@ pub(crate) async fn edit(Administrator(desk): Administrator) -> PageResult {
     Ok(render(&desk, &form, Ok(Vec::new())).await)
 }
 
-pub(crate) async fn save(AdministratorForm(desk, form): AdministratorForm<CodeForm>) -> PageResult {
+pub(crate) async fn save(AdministratorForm(desk, mut form): AdministratorForm<CodeForm>) -> PageResult {
     let former = form.former.parse::<CodeName>().ok();
     let shown = serde_json::from_str::<DiscountCode>(&form.shown).ok();
     // Staff can edit or bring back a code that has expired.
     let earliest = if former.is_some() || shown.is_some() { Date::MIN } else { desk.settings().today() };
-    let errors = match form.read(desk.texts, &desk.shop.currency, earliest) {
+    let code = form.read(desk.texts, &desk.shop.currency, earliest);
+    let errors = match code.and_then(|code| form.confirm(code, desk.texts, &desk.shop.currency)) {
         Err(errors) => Ok(errors),
         Ok(code) => match desk.shop.buying.codes.save(&code, former.as_ref(), shown.as_ref()).await {
             Ok(Saved::Done) => {

@@ -13,7 +13,7 @@ use askama::Template;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceId, CardOrigin};
 use domain::gift_card::{CardCode, CodeEnding};
-use domain::money::has_decimals;
+use domain::money::AmountKind;
 use domain::note::Note;
 use domain::{IdempotencyKey, Problem};
 use serde::Deserialize;
@@ -30,9 +30,6 @@ pub(crate) const PATH: &str = "/desk/gift-cards";
 const PAGE_SIZE: u32 = 25;
 /// Maximum amounts that the shop suggests to customers.
 const MAX_AMOUNTS: usize = 8;
-/// A card for more than this may be a typing mistake, such as 25,000 for 25.00. The second is for currencies without decimals.
-const LARGE_CENTS: u64 = 500 * 100;
-const LARGE_WHOLE_CENTS: u64 = 100_000 * 100;
 
 #[derive(Template)]
 #[template(path = "pages/desk/gift_cards.html")]
@@ -176,7 +173,7 @@ pub(crate) async fn submit(SellerForm(desk, mut form): SellerForm<CardsForm>) ->
         CardsAction::Find => find(&desk, &form.code).await,
         CardsAction::Issue => issue(&desk, &mut form).await,
         CardsAction::SellOnline if !desk.is_administrator() => return Err(needs_administrator().into()),
-        CardsAction::SellOnline => sell_online(&desk, form.amounts.as_deref().unwrap_or_default()).await,
+        CardsAction::SellOnline => sell_online(&desk, &mut form).await,
     };
     match result {
         Ok(address) => Ok(see_other(&address)),
@@ -195,15 +192,18 @@ async fn find(desk: &Desk, typed: &str) -> Result<String, FormRefusal> {
     card.map(|_| format!("{PATH}/{id}")).ok_or_else(unknown)
 }
 
+fn is_large(cents: u64, currency: &str) -> bool {
+    domain::Money::from_cents(cents).is_ok_and(|amount| AmountKind::GiftCard.is_implausible(amount, currency))
+}
+
 async fn issue(desk: &Desk, form: &mut CardsForm) -> Result<String, FormRefusal> {
     let cents = read_amount(desk.texts, &desk.shop.currency, &form.amount)?;
-    let large_cents = if has_decimals(&desk.shop.currency) { LARGE_CENTS } else { LARGE_WHOLE_CENTS };
     let words = desk.texts.desk_gift_cards();
     let own_code = Some(form.own_code.trim()).filter(|text| !text.is_empty()).map(CardCode::from_own).transpose();
     let own_code = own_code.map_err(|_| FormRefusal::invalid(words.invalid_own_code(CardCode::LENGTHS.start())))?;
     // A card that a restore has lost can come back with its order. Under its own code, it is then still one card.
     let may_be_second = desk.shop.gift_cards.is_frozen() && own_code.is_none();
-    let question = (cents > large_cents).then(|| words.large_amount(desk.money(cents))).into_iter();
+    let question = is_large(cents, &desk.shop.currency).then(|| words.large_amount(desk.money(cents))).into_iter();
     let question: Vec<String> = question.chain(may_be_second.then(|| words.missing_card().into())).collect();
     if !question.is_empty() && form.confirmed_amount != form.amount {
         form.confirmed_amount.clone_from(&form.amount);
@@ -219,14 +219,20 @@ async fn issue(desk: &Desk, form: &mut CardsForm) -> Result<String, FormRefusal>
     Ok(format!("{PATH}/{}?{query}", card.id))
 }
 
-async fn sell_online(desk: &Desk, typed: &str) -> Result<String, FormRefusal> {
+async fn sell_online(desk: &Desk, form: &mut CardsForm) -> Result<String, FormRefusal> {
     let shop = &desk.shop;
+    let typed = form.amounts.clone().unwrap_or_default();
     let invalid = || FormRefusal::invalid(desk.texts.desk_gift_cards().invalid_amounts(MAX_AMOUNTS));
     let words = typed.split([' ', ';']).map(|word| word.trim_end_matches(','));
     let numbers = words.filter(|word| word.contains(|character: char| character.is_alphanumeric()));
     let amounts: Result<BTreeSet<u64>, _> = numbers.map(|word| read_amount(desk.texts, &shop.currency, word)).collect();
     let amounts = Vec::from_iter(amounts.ok().filter(|amounts| amounts.len() <= MAX_AMOUNTS).ok_or_else(invalid)?);
     let before = shop.settings.current().gift_card_amounts();
+    let large = amounts.iter().find(|cents| !before.contains(cents) && is_large(**cents, &shop.currency));
+    if let Some(cents) = large.filter(|_| form.confirmed_amount != typed) {
+        form.confirmed_amount = typed;
+        return Err(FormRefusal::invalid(desk.texts.desk_books().unusual_amount(desk.money(*cents))));
+    }
     shop.gift_cards.sell_online(&amounts).await.map_err(|problem| FormRefusal::new(desk, problem.into()))?;
     let [before, after] = [&before, &amounts].map(|amounts| amounts_text(desk.texts, &shop.currency, amounts));
     if before != after {

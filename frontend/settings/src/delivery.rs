@@ -6,6 +6,7 @@ use domain::address::AddressFormat;
 use domain::address::normal_area;
 use domain::billing::{DeliveryDays, Tariff};
 use domain::customer::Country;
+use domain::money::AmountKind;
 use pricing::{DeliveryRate, DeliveryRates};
 use text::Texts;
 
@@ -23,6 +24,25 @@ pub(super) fn read_rates(text: &str, texts: Texts) -> Result<DeliveryRates, Stri
         rates.0.push(rate);
     }
     Ok(rates)
+}
+
+/// Returns the amounts in the text of the rates that look like slips, unless the stored rates have them already.
+pub fn implausible_delivery_amounts(text: &str, stored: &DeliveryRates, currency: &str) -> Vec<domain::Money> {
+    let amounts = |rates: &DeliveryRates| {
+        let mut amounts = Vec::new();
+        for DeliveryRate { country, tariff, .. } in rates.all() {
+            amounts.push((*country, AmountKind::Postage, tariff.price));
+            for (minimum, price) in &tariff.steps {
+                amounts.push((*country, AmountKind::MinimumSpend, *minimum));
+                amounts.push((*country, AmountKind::Postage, *price));
+            }
+        }
+        amounts
+    };
+    let known = amounts(stored);
+    let typed = amounts(&read_rates(text, text::ENGLISH).unwrap_or_default());
+    let new = typed.into_iter().filter(|amount| !known.contains(amount));
+    new.filter_map(|(_, kind, amount)| kind.is_implausible(amount, currency).then_some(amount)).collect()
 }
 
 fn read_rate(line: &str, texts: Texts) -> Result<DeliveryRate, String> {

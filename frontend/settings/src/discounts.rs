@@ -2,6 +2,7 @@
 
 use crate::{Setting, ShopSettings};
 use domain::customer::Country;
+use domain::discount::DiscountReason;
 use domain::money::smallest_coin;
 use domain::promotion::SaleLimit;
 use domain::promotion::{DiscountCap, PromotionRules};
@@ -27,7 +28,42 @@ pub fn usual_cap(country: Option<Country>) -> DiscountCap {
     })
 }
 
+/// Returns the setting with the cap of a reason.
+pub const fn cap_setting(reason: DiscountReason) -> Setting {
+    match reason {
+        DiscountReason::Teacher => Setting::TeacherCap,
+        DiscountReason::BookGroup => Setting::BookGroupCap,
+        DiscountReason::RegularCustomer => Setting::RegularCustomerCap,
+        DiscountReason::Staff => Setting::StaffCap,
+        DiscountReason::Library => Setting::LibraryCap,
+        DiscountReason::School => Setting::SchoolCap,
+        DiscountReason::Damaged => Setting::DamagedCap,
+        DiscountReason::Other => Setting::OtherCap,
+    }
+}
+
+/// Returns the cap of a reason for which the owner has set none. `general` is the cap for everyone.
+///
+/// The exceptions are those of § 7 of Germany's Buchpreisbindungsgesetz, and of article 3 of France's law 81-766. The German one
+/// for teachers covers only inspection copies, so it is left to the owner.
+pub fn usual_reason_cap(reason: DiscountReason, country: Option<Country>, general: DiscountCap) -> DiscountCap {
+    let exception = match (reason, country.as_ref().map(Country::as_str)) {
+        (DiscountReason::Damaged, _) | (DiscountReason::Staff, Some("DE")) => return DiscountCap(None),
+        (DiscountReason::Library, Some("DE")) => 10,
+        (DiscountReason::School, Some("DE")) => 15,
+        (DiscountReason::Library | DiscountReason::School, Some("FR")) => 9,
+        _ => 0,
+    };
+    DiscountCap(general.0.map(|percent| percent.max(exception)))
+}
+
 impl ShopSettings {
+    /// The highest discount that staff can give on a new book for this reason.
+    pub fn reason_cap(&self, reason: DiscountReason) -> DiscountCap {
+        let usual = || usual_reason_cap(reason, self.country(), self.discount_cap());
+        parse_cap(self.text(cap_setting(reason))).unwrap_or_else(usual)
+    }
+
     pub fn discount_cap(&self) -> DiscountCap {
         parse_cap(self.text(Setting::FixedPrices)).unwrap_or_else(|| usual_cap(self.country()))
     }

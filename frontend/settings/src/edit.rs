@@ -20,6 +20,8 @@ pub struct SettingsForm {
     pub baseline: String,
     /// The stored secrets that are to be removed.
     pub removals: BTreeSet<Setting>,
+    /// What the page knows about the suppliers in the form; see [`supplier_origins`](crate::rows::supplier_origins).
+    pub supplier_origins: BTreeMap<String, String>,
 }
 
 impl SettingsForm {
@@ -82,7 +84,7 @@ impl Draft {
         if let Some(Ok(after)) = sent.get(&Setting::Suppliers).map(|text| suppliers::read(text, ENGLISH)) {
             let before = suppliers::read(&stored[&Setting::Suppliers], ENGLISH).unwrap_or_default();
             let before = with_former_names(&before, &stored[&Setting::SupplierNames]);
-            texts.insert(Setting::SupplierNames, names_after_change(&before, &after));
+            texts.insert(Setting::SupplierNames, names_after_change(&before, &after, &form.supplier_origins));
         }
         texts.extend(sent);
         if forgets_password {
@@ -115,7 +117,7 @@ mod tests {
         let cipher = SettingsCipher::new("secret");
         let page = opened.map(|opened| Draft::new(&cipher, &texts(opened), &SettingsForm::default()));
         let baseline = page.map_or_default(|page| page.baseline);
-        Draft::new(&cipher, &texts(stored), &SettingsForm { texts: texts(sent), baseline, removals: BTreeSet::new() })
+        Draft::new(&cipher, &texts(stored), &SettingsForm { texts: texts(sent), baseline, ..SettingsForm::default() })
     }
 
     fn changes(draft: &Draft) -> Vec<(Setting, &str)> {

@@ -50,6 +50,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use text::Link;
 
+pub use delivery::implausible_delivery_amounts;
 pub use edit::{Draft, SettingsForm};
 pub use gift_cards::{CardOffer, ChosenCards};
 pub use history::change_note;

@@ -10,10 +10,14 @@ use std::collections::BTreeMap;
 use text::Texts;
 
 pub use crate::tax_rates::line::{ORIGIN, UNTAXED_DELIVERY};
+pub use suppliers::supplier_origins;
 pub use tax::{NEW_CLASS, nationwide_rate};
 
 /// The value of [`Column::Goods`] for a rate that is limited to books.
 pub const ONLY_BOOKS: &str = "books";
+
+/// The [`Column::Origin`] of a row that staff have added. No supplier can have this name.
+pub const NEW_SUPPLIER: &str = ";";
 
 /// A setting with rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,6 +70,8 @@ pub enum Column {
     Email,
     CutOff,
     WorkingDays,
+    /// The name that a supplier had when the page was opened, or [`NEW_SUPPLIER`]. Its field is hidden.
+    Origin,
 }
 
 impl Column {
@@ -94,6 +100,7 @@ impl Column {
             Self::Email => "email",
             Self::CutOff => "cut_off",
             Self::WorkingDays => "working_days",
+            Self::Origin => "origin",
         }
     }
 }
@@ -127,7 +134,7 @@ impl Row {
 
     /// Whether nothing was entered. The language has no empty choice.
     fn is_blank(&self) -> bool {
-        self.0.keys().all(|column| *column == Column::Language)
+        self.0.keys().all(|column| matches!(column, Column::Language | Column::Origin))
     }
 }
 
@@ -208,6 +215,7 @@ impl Table {
         match (self, &settings.pricing.home) {
             (Self::Tax, Some(home)) if settings.adds_tax() => Row::default().with(Column::Place, &home.to_string()),
             (Self::Tax, Some(home)) => Row::default().with(Column::Place, home.country.as_str()),
+            (Self::Suppliers, _) => Row::default().with(Column::Origin, NEW_SUPPLIER),
             _ => Row::default(),
         }
     }

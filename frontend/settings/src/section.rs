@@ -100,7 +100,17 @@ impl SettingsSection {
             }
             Self::Strangers => &[S::OpenPurchases, S::UnpaidCopies],
             Self::Retention => &[S::CustomerWeeks, S::RetentionYears],
-            Self::FixedPrices => &[S::FixedPrices],
+            Self::FixedPrices => &[
+                S::FixedPrices,
+                S::LibraryCap,
+                S::SchoolCap,
+                S::StaffCap,
+                S::DamagedCap,
+                S::TeacherCap,
+                S::BookGroupCap,
+                S::RegularCustomerCap,
+                S::OtherCap,
+            ],
         }
     }
 

@@ -144,6 +144,15 @@ settings! {
         desk_discounts.prepayment, desk_discounts.prepayment_hint;
     /// The highest discount on new books; empty for that of the shop's country.
     FixedPrices: "fixed_prices", DiscountCap, desk_discounts.fixed_prices, desk_discounts.fixed_prices_hint;
+    /// The highest discounts that staff can give on new books, one for each reason.
+    TeacherCap: "cap_teacher", DiscountCap, desk_discounts.teacher_cap, desk_discounts.teacher_cap_hint;
+    BookGroupCap: "cap_book_group", DiscountCap, desk_discounts.book_group_cap;
+    RegularCustomerCap: "cap_regular_customer", DiscountCap, desk_discounts.regular_customer_cap;
+    StaffCap: "cap_staff", DiscountCap, desk_discounts.staff_cap;
+    LibraryCap: "cap_library", DiscountCap, desk_discounts.library_cap, desk_discounts.library_cap_hint;
+    SchoolCap: "cap_school", DiscountCap, desk_discounts.school_cap;
+    DamagedCap: "cap_damaged", DiscountCap, desk_discounts.damaged_cap;
+    OtherCap: "cap_other", DiscountCap, desk_discounts.other_cap;
     /// Not empty once the shop has had a discount code, so that the checkout of other shops need not read the codes.
     HasCodes: "has_codes", Internal(LINE), desk_discounts.codes;
     /// Not empty once the shop has issued a gift card.

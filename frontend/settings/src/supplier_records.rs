@@ -3,8 +3,10 @@
 //! Each line of [`Setting::SupplierNames`] has a supplier's name, a semicolon and a former name. Each line of
 //! [`Setting::SupplierLayouts`] has any of its names, a semicolon and a [`ListLayout`] as JSON. The latest lines come first.
 
+use crate::rows::NEW_SUPPLIER;
 use crate::{Setting, ShopSettings, record};
 use domain::supplier::Supplier;
+use std::collections::BTreeMap;
 use text::ENGLISH;
 use wire::import::ListLayout;
 
@@ -37,31 +39,32 @@ pub(crate) fn with_former_names(suppliers: &[Supplier], names: &str) -> Vec<Supp
 
 /// Returns [`Setting::SupplierNames`] after the suppliers have changed. Those in `before` have their former names.
 ///
-/// A new name in place of one that is gone is a renaming if the supplier keeps its e-mail address, or else its row and its times.
-pub(crate) fn names_after_change(before: &[Supplier], after: &[Supplier]) -> String {
-    let has_name = |suppliers: &[Supplier], name: &str| {
-        suppliers.iter().position(|one| one.name.to_lowercase() == name.to_lowercase())
-    };
-    let mut gone: Vec<(usize, &Supplier)> =
-        before.iter().enumerate().filter(|(_, old)| has_name(after, &old.name).is_none()).collect();
-    let mut take = |is_same: &dyn Fn(usize, &Supplier) -> bool| {
-        let place = gone.iter().position(|(row, old)| is_same(*row, old))?;
-        Some(gone.remove(place).1)
-    };
-    let mut by_name_or_address = |new: &Supplier| {
-        let by_name = has_name(before, &new.name).map(|row| &before[row]);
-        by_name.or_else(|| take(&|_, old| !old.email.is_empty() && old.email == new.email))
-    };
-    let matches: Vec<Option<&Supplier>> = after.iter().map(&mut by_name_or_address).collect();
+/// The page sends the `origins` of its rows. Without them, a new name in place of one that is gone is a renaming if the supplier
+/// keeps its e-mail address, or else its row.
+pub(crate) fn names_after_change(
+    before: &[Supplier],
+    after: &[Supplier],
+    origins: &BTreeMap<String, String>,
+) -> String {
+    let origin = |new: usize| origins.get(&after[new].name).map_or("", String::as_str);
+    // Each rule gets the positions of an old and a new row. An earlier rule goes first.
+    let rules: [&dyn Fn(usize, usize) -> bool; 4] = [
+        &|old, new| before[old].name.to_lowercase() == after[new].name.to_lowercase(),
+        &|old, new| before[old].name == origin(new),
+        &|old, new| !before[old].email.is_empty() && before[old].email == after[new].email,
+        // A removed row moves those below it.
+        &|old, new| old == new && before.len() <= after.len() && origin(new) != NEW_SUPPLIER,
+    ];
+    let mut old_rows: Vec<Option<usize>> = vec![None; after.len()];
+    for is_same in rules {
+        for new in 0..after.len() {
+            let free = (0..before.len()).find(|old| is_same(*old, new) && !old_rows.contains(&Some(*old)));
+            old_rows[new] = old_rows[new].or(free);
+        }
+    }
     let mut lines = Vec::new();
-    for (row, (new, earlier)) in after.iter().zip(matches).enumerate() {
-        let has_row = |old_row: usize, old: &Supplier| {
-            let has_times = (old.cut_off, old.working_days) == (new.cut_off, new.working_days);
-            // A removed row moves those below it.
-            old_row == row && before.len() <= after.len() && (has_times || old.email == new.email)
-        };
-        let earlier = earlier.or_else(|| take(&has_row));
-        let former = earlier.into_iter().flat_map(Supplier::names).filter(|name| !new.is_named(name));
+    for (new, old) in after.iter().zip(old_rows) {
+        let former = old.into_iter().flat_map(|old| before[old].names()).filter(|name| !new.is_named(name));
         lines.extend(former.map(|former| format!("{};{former}", new.name)));
     }
     fit(Setting::SupplierNames, lines.into_iter())
@@ -111,9 +114,15 @@ mod tests {
             ("Libri; l@example.org; ; 1\nZeit; k@example.org; ; 1", "Zeit;KNV\nZeit;KNO"),
             ("House; ; ; 1", ""),
             ("KNO; k@example.org; ; 1", "KNO;KNV"),
-            ("Libri; l@example.org; ; 2\nPress; ; ; 5", ""),
+            ("Libri; l@example.org; ; 2\nPress; ; ; 5", "Libri;KNV\nLibri;KNO"),
         ] {
-            assert_eq!(names_after_change(&before, &suppliers(after)), names, "{after}");
+            assert_eq!(names_after_change(&before, &suppliers(after), &BTreeMap::new()), names, "{after}");
+        }
+        for (after, origin, names) in
+            [("House; ; ; 1", "Press", "House;Press"), ("House; ; ; 1\nPress; ; ; 5", NEW_SUPPLIER, "")]
+        {
+            let origins = [("House".to_owned(), origin.to_owned())].into();
+            assert_eq!(names_after_change(&before, &suppliers(after), &origins), names, "{after}");
         }
     }
 }

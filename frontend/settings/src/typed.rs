@@ -51,16 +51,19 @@ pub(super) fn region(country: Country, text: &str, texts: Texts) -> Result<Strin
     region_code(country, text).map(str::to_owned).ok_or_else(wrong)
 }
 
-/// Reads an amount, also with a currency before or after it: `3,90 €`, `$3.90`, `3,-`, `free`.
+pub(super) fn is_free(text: &str) -> bool {
+    ["free", "frei", "kostenlos", "gratis"].iter().any(|word| text.trim().eq_ignore_ascii_case(word))
+}
+
+/// Reads an amount in the text of a setting, which may be stored with any short currency: `3,90 €`, `990 Ft`, `free`.
 pub(super) fn amount(text: &str) -> Option<Money> {
-    if ["free", "frei", "kostenlos", "gratis"].iter().any(|word| text.trim().eq_ignore_ascii_case(word)) {
+    if is_free(text) {
         return Some(Money::default());
     }
     let is_number = |letter: char| letter.is_ascii_digit() || matches!(letter, '-' | '.' | ',' | '%');
     let number = text.trim_matches(|letter| !is_number(letter));
     let currency_letters =
         text.chars().filter(|letter| *letter != ' ').count() - number.replace(' ', "").chars().count();
-    let number = number.strip_suffix(",-").or_else(|| number.strip_suffix(".-")).unwrap_or(number);
     Money::typed(number).ok().filter(|_| currency_letters <= 3)
 }
 

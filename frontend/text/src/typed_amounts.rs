@@ -2,7 +2,8 @@
 
 use crate::Texts;
 use domain::Money;
-use domain::money::{currency_code, currency_sign, has_decimals};
+use domain::message::ValueError;
+use domain::money::{check_price, currency_code, currency_sign, has_decimals};
 
 impl Texts {
     /// Formats an amount for a field, without a sign and without groups: `1250,00`.
@@ -14,25 +15,21 @@ impl Texts {
     }
 }
 
-/// Reads `12.5`, `12,50 €`, `€1,234.50`, `1.234,50` or `1 234`. Three digits after a separator are thousands. A currency without a
-/// minor unit has whole amounts only.
+/// Reads a field with [`Money::typed`], and accepts only an amount that can be paid in the shop's currency.
 pub fn parse_amount(text: &str, currency: &str) -> Option<Money> {
     let text = text.trim();
-    let signs = [currency, currency_sign(currency), currency_code(currency).unwrap_or(currency)];
+    let sign = currency_sign(currency);
+    let short_sign = if sign.ends_with('$') { "$" } else { sign };
+    let signs = [currency, sign, currency_code(currency).unwrap_or(currency), short_sign];
     let without_sign = signs.into_iter().find_map(|sign| text.strip_prefix(sign).or_else(|| text.strip_suffix(sign)));
     let number = without_sign.unwrap_or(text).trim();
-    let (whole, decimals) = match number.rsplit_once(['.', ',']) {
-        Some((whole, decimals)) if decimals.len() <= 2 => (whole, decimals),
-        _ => (number, "0"),
+    let is_bare = number.starts_with(|first: char| first.is_ascii_digit() || matches!(first, '.' | ','))
+        && number.ends_with(|last: char| last.is_ascii_digit() || matches!(last, '-' | '–'));
+    let amount = match Money::typed(number) {
+        Err(ValueError::AmbiguousPrice(_, thousands, _)) if !has_decimals(currency) => thousands.parse().ok(),
+        amount => amount.ok(),
     };
-    let groups: Vec<&str> = whole.split(['.', ',', '\'', '’', ' ', '\u{a0}', '\u{202f}']).collect();
-    let (first, thousands) = groups.split_first()?;
-    let begins_groups = (1..=3).contains(&first.len()) && !first.starts_with('0');
-    if !thousands.is_empty() && (!begins_groups || thousands.iter().any(|group| group.len() != 3)) {
-        return None;
-    }
-    let amount: Money = format!("{}.{decimals}", groups.concat()).parse().ok()?;
-    (has_decimals(currency) || amount.cents().is_multiple_of(100)).then_some(amount)
+    amount.filter(|amount| is_bare && check_price(*amount, currency).is_ok())
 }
 
 #[cfg(test)]
@@ -49,10 +46,24 @@ mod tests {
         for text in ["1234.5", " 1234,50 ", "1.234,50\u{a0}€", "€1,234.50", "1 234,50 EUR", "1'234.50"] {
             assert_eq!(cents(text, "€"), Some(123_450), "{text}");
         }
-        assert_eq!(["5", "1,234", "0,05"].map(|text| cents(text, "EUR")), [Some(500), Some(123_400), Some(5)]);
-        for wrong in
-            ["", "€", "-5", "$5", "five", "0.125", "12.3456", "1,2,3", "1234.567", "5 50", "1e3", "99999999999"]
-        {
+        assert_eq!(["5", "5,-", "0,05"].map(|text| cents(text, "EUR")), [Some(500), Some(500), Some(5)]);
+        for wrong in [
+            "",
+            "€",
+            "-5",
+            "$5",
+            "five",
+            "0.125",
+            "1.249",
+            "1,249",
+            "50p",
+            "12.3456",
+            "1,2,3",
+            "1234.567",
+            "5 50",
+            "1e3",
+            "99999999999",
+        ] {
             assert_eq!(cents(wrong, "€"), None, "{wrong}");
         }
     }

@@ -4,7 +4,7 @@ use crate::small_shop;
 use tests::service::{Service, text_and_files};
 use tests::{Answer, Customer, hidden};
 
-const STOCK: &str = "title,sku,price\nKim,K1,5\n";
+const STOCK: &str = "id,title,sku,price\n1,Kim,K1,5\n";
 
 async fn asks(customer: &Customer, book: &str, email: &str) -> Answer {
     let token =

@@ -84,7 +84,7 @@ async fn entering_a_book_changes_no_other() {
     pages.sort_unstable();
     assert_eq!(pages, ["/desk/books/3?done=exists", "/desk/books/3?done=saved"]);
     assert_eq!(form_of(&service, 1, ["title", "sku"]).await, ["Emma", ""]);
-    let other = [copy[1], ("title", "Odyssey"), copy[3], copy[4]];
+    let other = [copy[1], ("title", "Odyssey"), ("authors", "Homer"), copy[3], copy[4]];
     let refusal = service.posts("/desk/books/new", &other).await;
     assert_has(&refusal.has_status(422).text, &["already belongs to item 3", r#"value="Odyssey""#]);
     service.posts("/desk/books/3/edit", &[("sku", "")]).await.has_status(422).has_text(&["already belongs to item 1"]);

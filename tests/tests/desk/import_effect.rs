@@ -169,7 +169,7 @@ async fn an_archive_brings_its_covers() {
     }
     let (path, page) = check(&service, archive.finish().expect("an archive").into_inner()).await;
     page.has_text(&["Covers 3", "don’t match any row: 1", "the archive doesn’t contain a picture"]);
-    again(&service, &path, &[("what", "import")], "Imported")
+    again(&service, &path, &[("what", "import"), ("kind:", "books")], "Imported")
         .await
         .has_text(&["Covers imported: 2. Not imported: 1.", "shop/b.jpg"]);
 

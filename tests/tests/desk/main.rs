@@ -4,6 +4,7 @@
 
 mod access;
 mod american_shop;
+mod amounts;
 mod api;
 mod api_manager;
 mod appearance;
@@ -16,6 +17,7 @@ mod customer_journey;
 mod discounts;
 mod duties;
 mod gift_cards;
+mod import_command;
 mod import_effect;
 mod imports;
 mod lists;

@@ -18,7 +18,8 @@ async fn move_in(service: &Service, author_column: &str) -> String {
     let path = start_import(&service.desk, &[], SHOPIFY).await;
     let check = wait_for_import(&service.desk, &path, "Checked").await;
     check.has_text(&["Which column contains the authors?", "Jane Austen", "gift card"]);
-    service.submits(&format!("{path}/again"), &[("what", "import"), ("author_column", author_column)]).await;
+    let answers = [("what", "import"), ("author_column", author_column), ("kind:Classic Novels", "books")];
+    service.submits(&format!("{path}/again"), &answers).await;
     wait_for_import(&service.desk, &path, "Imported").await;
     path
 }

@@ -148,7 +148,8 @@ mod slow {
             let file = random_file(&mut rng, round);
             std::fs::write(&path, &file).expect("written");
             let answer = if rng.random_bool(0.5) { "--used-copies" } else { "--same-books" };
-            let flags = ["import", &path, "--count", "--skip-bad", "--allow-tenfold", "--allow-empty", answer];
+            let flags =
+                ["import", &path, "--count", "--skip-bad", "--allow-tenfold", "--allow-empty", "--books", answer];
             // A count that is repeated after a sale must not bring the copy back, nor promise to.
             for _ in 0..=u8::from(round % 8 == 0) {
                 let before = books(&service).await;

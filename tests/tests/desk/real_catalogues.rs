@@ -9,11 +9,11 @@ use tests::{assert_has, assert_lacks, wait_until};
 
 const STOCK: &str = "id,sku,title,topic,price,units\n1,A-1,Old Stock,maps,5,1\n";
 
-/// Imports a file after its check has shown these texts.
+/// Imports a file after its check has shown these texts. Its items without an ISBN are books.
 async fn import(service: &Service, file: &str, texts: &[&str], answers: &[(&str, &str)]) {
     let path = start_import(&service.desk, &[], file).await;
     wait_for_import(&service.desk, &path, "Checked").await.has_text(texts);
-    service.submits(&format!("{path}/again"), &[answers, &[("what", "import")]].concat()).await;
+    service.submits(&format!("{path}/again"), &[answers, &[("what", "import"), ("kind:", "books")]].concat()).await;
     wait_for_import(&service.desk, &path, "Imported").await;
 }
 

@@ -3,8 +3,8 @@
 use crate::small_shop;
 use tests::imports::{start_import, wait_for_import};
 use tests::service::Service;
-use tests::special_orders::{BADGER, COMMA, LEDGER, SUPPLIERS};
-use tests::{Answer, assert_lacks};
+use tests::special_orders::{BADGER, COMMA, LEDGER, ORDERABLE_STOCK, SUPPLIERS};
+use tests::{Answer, assert_lacks, hidden};
 
 const STOCK: &str = "id,isbn,sku,title,topic,price,units\n1,9780306406157,S-1,Ledger,novels,24,0\n";
 const LIST: [(&str, &str); 2] = [("supplier", "Example Wholesale"), ("what", "import")];
@@ -112,4 +112,51 @@ async fn a_list_changes_what_it_has_brought_and_not_what_staff_have_corrected() 
     service.submits("/desk/books/1", &[("key", "l"), ("what", "price"), ("value", "28")]).await;
     customers_read(&service, 1, &["€28.00", "Expected by"]).await;
     assert_lacks(&service.desk.opens("/desk/today").await.text, &["in the list from"]);
+}
+
+#[tokio::test]
+async fn a_typed_price_stays_unless_the_law_fixes_it() {
+    let service = Service::start_with_settings(small_shop(), STOCK, &[SUPPLIERS, ("country", "GB"), ("vat", "")]).await;
+    let list =
+        |price| format!("isbn,title,price,availability\n{COMMA},Comma,{price},yes\n{BADGER},Badger,{price},yes\n");
+    let type_price =
+        async |key| service.submits("/desk/books/2", &[("key", key), ("what", "price"), ("value", "8.99")]).await;
+    upload(&service, &LIST, &list(10), "Imported").await;
+    type_price("k").await;
+    let (_, page) = upload(&service, &LIST, &list(11), "Imported").await;
+    customers_read(&service, 3, &["€11.00"]).await;
+    service.shop.customer().opens("/books/2").await.has_text(&["€8.99", "Expected by"]);
+    page.has_text(&["“Comma” keeps your price of 8.99. The list says 11.00."]);
+
+    let (path, page) = upload(&service, &LIST[..1], &list(11), "Checked").await;
+    page.has_text(&["The list says 11.00.", "Use the list’s prices instead"]);
+    answer(&service, &path, &[("answer-prices", "list-prices")]).await;
+    customers_read(&service, 2, &["€11.00"]).await;
+
+    type_price("l").await;
+    service.submits("/desk/settings", &[("country", "DE")]).await;
+    upload(&service, &LIST, &list(12), "Imported").await;
+    customers_read(&service, 2, &["€12.00"]).await;
+}
+
+#[tokio::test]
+async fn a_supplier_keeps_its_books_when_all_its_details_change() {
+    let service = Service::start_with_settings(small_shop(), ORDERABLE_STOCK, &[SUPPLIERS]).await;
+    let renamed = "Book Depot; depot@example.org; 17:00; 3\nSample Press; ; ; 5";
+    service.submits("/desk/settings", &[("suppliers", renamed)]).await;
+    customers_read(&service, 4, &["three working days"]).await;
+
+    // The same on the page, while the row above is removed.
+    let page = service.desk.opens("/desk/settings/suppliers").await;
+    let origin = hidden(&page.text, "suppliers.1.origin").expect("the stored name");
+    let row = [
+        ("suppliers.shown", renamed),
+        ("suppliers.1.origin", &origin),
+        ("suppliers.1.name", "House"),
+        ("suppliers.1.email", "house@example.org"),
+        ("suppliers.1.working_days", "4"),
+    ];
+    service.submits("/desk/settings/suppliers", &row).await;
+    customers_read(&service, 2, &["four working days"]).await;
+    customers_read(&service, 4, &["Sold out"]).await;
 }

@@ -107,7 +107,7 @@ async fn deliveries_counts_and_imports_count_once_across_a_stop() {
         count_all(name, 0).await;
         api.post_with_key("/deliveries", name, &delivery).await.has_status(200);
         let rows = (1..=6).map(|nth| format!("{name}-{nth},Book {nth},novels,5,1\n")).collect::<Vec<_>>().concat();
-        let imported = import(&service, &format!("sku,title,topic,price,units\n{rows}"), &[]).await;
+        let imported = import(&service, &format!("sku,title,topic,price,units\n{rows}"), &["--books"]).await;
         assert!(imported.status.success(), "{}", output_text(&imported));
         shop.restart(name).await;
         count_all(name, 0).await;

@@ -275,7 +275,8 @@ async fn the_desk_reports_refused_cover_addresses_and_tries_again() {
 
     let desk = at_desk(&shop, "Ann").await;
     let file = format!(
-        "Handle,Title,Variant SKU,Variant Price,Image Src\na,A,A,9,https://{address}/a.png\nb,B,B,9,https://{address}/b.png\n"
+        "Handle,Title,Variant SKU,Variant Barcode,Variant Price,Variant Inventory Qty,Image Src\n\
+         a,A,A,,9,1,https://{address}/a.png\nb,B,B,9780306406157,9,1,https://{address}/b.png\n"
     );
     let path = start_import(&desk, &[("what", "import")], file).await;
     wait_for_import(&desk, &path, "Imported").await.has_text(&["links to covers for 2 books"]);

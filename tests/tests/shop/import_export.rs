@@ -294,7 +294,7 @@ async fn used_books_are_found_again_by_the_number_that_the_shop_gave_them() {
     let shop = Cluster::builder().stock(seed::books([(7, 5)])).start().await;
     let file = "sku,isbn,title,price,units\nA-17,,Wax Moon (1931),45.00,1\nA-18,9780306406157,Rain,4.50,1\nA-19,0306406152,Rain,2.50,1\n";
     for expected in ["3 books added, 0 changed", "0 books added, 0 changed"] {
-        let imported = import(&shop, file, &[]).await;
+        let imported = import(&shop, file, &["--books"]).await;
         assert!(output_text(&imported).contains(expected), "{imported:?}");
     }
     let prices: Vec<_> = titled(&shop, "Rain").await.into_iter().map(|book| book[1].clone()).collect();

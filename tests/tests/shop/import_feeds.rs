@@ -49,7 +49,7 @@ async fn a_suppliers_deletion_keeps_the_copies_and_lists_the_title() {
 #[tokio::test]
 async fn empty_cells_leave_a_known_book_alone_and_are_bad_for_a_new_one() {
     let shop = shop().await;
-    import(&shop, "sku,title,price\nA,Wax Moon,9\nB,Tin Sun,8\n", &[]).await;
+    import(&shop, "sku,title,price\nA,Wax Moon,9\nB,Tin Sun,8\n", &["--books"]).await;
     let file = "sku,title,price\nA,,12\nB,Tin Star,\nC,Rain,\n";
     let (is_done, output) = import(&shop, file, &[]).await;
     assert!(!is_done && output.contains("line 4, column 3 (price): is empty"), "{output}");
@@ -59,22 +59,22 @@ async fn empty_cells_leave_a_known_book_alone_and_are_bad_for_a_new_one() {
     let path = start_import(&browser, &[("what", "import"), ("skip_bad", "yes")], file).await;
     wait_for_import(&browser, &path, "Imported 2 books").await;
     assert_eq!(books(&shop).await, ["Wax Moon; 12; 0", "Tin Star; 8; 0"]);
-    import(&shop, file, &["--price", "5"]).await;
+    import(&shop, file, &["--price", "5", "--books"]).await;
     assert_eq!(books(&shop).await, ["Wax Moon; 12; 0", "Tin Star; 8; 0", "Rain; 5; 0"]);
 }
 
 #[tokio::test]
 async fn the_encoding_can_be_named_and_ignored_columns_chosen() {
     let shop = shop().await;
-    import(&shop, b"sku,title,price\nA,Caf\x8e,9\n", &["--encoding", "macintosh"]).await;
+    import(&shop, b"sku,title,price\nA,Caf\x8e,9\n", &["--encoding", "macintosh", "--books"]).await;
     let browser = at_desk(&shop, "Ann").await;
     let options = [("what", "check"), ("encoding", "macintosh")];
     let path = start_import(&browser, &options, b"sku,title,price,Lager\nB,Th\x8e,9,3\n").await;
     let page = wait_for_import(&browser, &path, "Checked").await;
     assert_has(&page.text, &["Columns not imported: Lager", "The “Lager” column, which contains values such as “3”"]);
     assert_has(&page.text, &["No column was recognised as the number of copies."]);
-    let form =
-        [("what", "import"), ("column-0", "sku"), ("column-1", "title"), ("column-2", "price"), ("column-3", "units")];
+    let columns = [("column-0", "sku"), ("column-1", "title"), ("column-2", "price"), ("column-3", "units")];
+    let form = [&columns[..], &[("what", "import"), ("kind:", "books")]].concat();
     sends_from(&browser, &path, &format!("{path}/again"), &form).await.has_status(303);
     wait_for_import(&browser, &path, "Imported 1 book").await;
     assert_eq!(books(&shop).await, ["Café; 9; 0", "Thé; 9; 3"]);
@@ -85,7 +85,7 @@ async fn an_entered_book_stays_as_typed() {
     let shop = shop().await;
     let browser = at_desk(&shop, "Ann").await;
     let title = "vector<int>, <b>bold</b> &amp; a < b";
-    let form = [("sku", "A"), ("title", title), ("price", "9"), ("units", "1")];
+    let form = [("sku", "A"), ("title", title), ("authors", "Ann Lee"), ("price", "9"), ("units", "1")];
     sends_from(&browser, "/desk/books/new", "/desk/books/new", &form).await.has_status(303);
     assert_eq!(books(&shop).await, [format!("{title}; 9; 1")]);
 }

@@ -1,10 +1,10 @@
 //! The questions of an import on the command line, and the flags that answer them.
 
-use domain::message::ReadingNote;
+use domain::message::Message;
 use domain::tax::TaxClass;
 use serve::command_line::Fatal;
-use std::collections::BTreeSet;
-use wire::import::{Answers, ColumnSubject, Promise, Question, SameIsbn, Sample, Vocabulary};
+use std::collections::{BTreeMap, BTreeSet};
+use wire::import::{Answers, ColumnSubject, Excerpt, Promise, Question, SameIsbn, Sample, Vocabulary};
 
 #[derive(clap::Args)]
 #[command(next_help_heading = "Answers to import questions")]
@@ -34,9 +34,33 @@ pub(crate) struct AnswerFlags {
     /// Import the reduced prices in a Shopify or WooCommerce export as sales.
     #[arg(long, conflicts_with = "supplier")]
     sales: bool,
+    /// Import only one price from such an export: the reduced one from Shopify, the regular one from WooCommerce.
+    #[arg(long, conflicts_with = "sales")]
+    no_sales: bool,
+    /// Leave out new books with a price of zero.
+    #[arg(long, conflicts_with = "sell_free")]
+    skip_free: bool,
+    /// Import new books with a price of zero, which customers can then order for free.
+    #[arg(long)]
+    sell_free: bool,
+    /// Give one copy to each new book for which another shop's export has no quantity.
+    #[arg(long, conflicts_with = "no_copies")]
+    one_copy: bool,
+    /// Import such books as sold out.
+    #[arg(long)]
+    no_copies: bool,
     /// New items without an ISBN, a format or an author are other goods, such as mugs, and not books.
     #[arg(long, conflicts_with = "supplier")]
     goods: bool,
+    /// Such items are books.
+    #[arg(long, conflicts_with = "goods")]
+    books: bool,
+    /// Such items are other goods if they are in this category. Repeat it for each category.
+    #[arg(long, value_name = "CATEGORY")]
+    goods_in: Vec<String>,
+    /// Let the supplier's list replace the prices that staff have set.
+    #[arg(long, requires = "supplier")]
+    list_prices: bool,
     /// The column with the price for customers, if the file has several prices.
     #[arg(long, value_name = "COLUMN")]
     price_column: Option<String>,
@@ -72,6 +96,10 @@ fn tax_answer(text: &str) -> Result<(String, TaxClass), String> {
     Ok((value.trim().to_owned(), class.parse::<TaxClass>().map_err(|error| error.to_string())?))
 }
 
+fn yes_or_no(yes: bool, no: bool) -> Option<bool> {
+    (yes || no).then_some(yes)
+}
+
 impl From<AnswerFlags> for Answers {
     fn from(flags: AnswerFlags) -> Self {
         Self {
@@ -92,17 +120,18 @@ impl From<AnswerFlags> for Answers {
             allow_shrink: flags.allow_shrink,
             allow_gap: flags.allow_gap,
             ignore_layout: flags.forget_answers,
-            has_one_copy: None,
-            skip_free: None,
-            imports_sales: flags.sales.then_some(true),
-            goods: std::collections::BTreeMap::new(),
-            all_goods: flags.goods,
+            has_one_copy: yes_or_no(flags.one_copy, flags.no_copies),
+            skip_free: yes_or_no(flags.skip_free, flags.sell_free),
+            imports_sales: yes_or_no(flags.sales, flags.no_sales),
+            goods: flags.goods_in.into_iter().map(|category| (category, true)).collect(),
+            all_goods: yes_or_no(flags.goods, flags.books),
+            takes_list_prices: flags.list_prices,
         }
     }
 }
 
 /// Fails with the questions, if there are any.
-pub(super) fn ask(questions: &[Question]) -> Result<(), Fatal> {
+pub(in crate::cli) fn ask(questions: &[Question]) -> Result<(), Fatal> {
     if questions.is_empty() {
         return Ok(());
     }
@@ -113,7 +142,7 @@ pub(super) fn ask(questions: &[Question]) -> Result<(), Fatal> {
     )))
 }
 
-pub(super) fn describe(question: &Question) -> String {
+fn describe(question: &Question) -> String {
     match question {
         Question::DroppedColumn { name, value, subject } => {
             let advice = match subject {
@@ -136,14 +165,10 @@ pub(super) fn describe(question: &Question) -> String {
         Question::TenfoldPrices(books) => {
             format!("Prices that change by a factor of ten or more: {books}. Correct them, or add --allow-tenfold.")
         }
-        Question::UnclearCopies(rows) => {
-            let mut lines = vec![
-                "Are these used copies (--used-copies), or changes to the stocked books (--same-books)?".to_owned(),
-            ];
-            lines.extend(rows.first.iter().map(ToString::to_string));
-            lines.extend((rows.omitted() > 0).then(|| format!("… and {} more", rows.omitted())));
-            lines.join("\n    ")
-        }
+        Question::UnclearCopies(rows) => describe_rows(
+            "Are these used copies (--used-copies), or changes to the stocked books (--same-books)?",
+            rows,
+        ),
         Question::NoBooks => {
             "No row adds or changes a book. New books need a title and a price: see --map and --price. \
              If that is expected, add --allow-empty."
@@ -164,17 +189,23 @@ pub(super) fn describe(question: &Question) -> String {
         Question::AuthorColumn(columns) => {
             let column = |(name, values): &(String, Vec<String>)| format!("{}: {}", quoted(name), values.join(", "));
             let columns: Vec<_> = columns.iter().map(column).collect();
-            let advice =
-                "No author column was found. If it is one of these, map it as in --map shopify,authors=Vendor:";
+            let advice = "No author column was found. If it is one of these, map it as in --map shopify,authors=Vendor. \
+                 Otherwise leave the name out, as in --map shopify,authors=";
             format!("{advice}\n    {}", columns.join("\n    "))
         }
-        Question::MissingQuantities(books) => ReadingNote::WithoutQuantity(*books).to_string(),
-        Question::ZeroPrices(rows) => ReadingNote::FreeBooks(rows.number).to_string(),
-        Question::WithoutIsbn(items) => {
-            ReadingNote::WithoutIsbn(items.values().map(|one| one.number).sum()).to_string()
-        }
+        Question::MissingQuantities(books) => format!(
+            "New books without a quantity: {books}. Add --one-copy to give each one copy, or --no-copies to import them \
+             as sold out."
+        ),
+        Question::ZeroPrices(rows) => describe_rows(
+            "Leave out the books with a price of zero (--skip-free), or give them away (--sell-free)?",
+            rows,
+        ),
+        Question::WithoutIsbn(items) => describe_kinds(items),
         Question::Promotions(books) => {
-            format!("Books on sale in this file: {books}. To import their sales, add --sales.")
+            format!(
+                "Books on sale in this file: {books}. To import their sales, add --sales. Otherwise add --no-sales."
+            )
         }
         Question::MissedChanges => {
             "The supplier's last file is over a week old. Import its whole list, or every update since then in \
@@ -187,6 +218,23 @@ pub(super) fn describe(question: &Question) -> String {
              other titles."
         ),
     }
+}
+
+fn describe_rows(question: &str, rows: &Excerpt<Message>) -> String {
+    let mut lines = vec![question.to_owned()];
+    lines.extend(rows.first.iter().map(ToString::to_string));
+    lines.extend((rows.omitted() > 0).then(|| format!("… and {} more", rows.omitted())));
+    lines.join("\n    ")
+}
+
+fn describe_kinds(items: &BTreeMap<String, Excerpt<String>>) -> String {
+    let question = "Are these items without an ISBN books (--books), or other goods such as mugs (--goods)? If only some \
+                    are goods, add --books, and --goods-in for each of their categories:";
+    let category = |(category, titles): (&String, &Excerpt<String>)| {
+        let example = titles.first.first().map_or("", String::as_str);
+        format!("\n    --goods-in {}: {}, such as {example:?}", quoted(category), titles.number)
+    };
+    items.iter().map(category).fold(question.to_owned(), |text, line| text + &line)
 }
 
 fn describe_vocabularies(column: &str, samples: &[Sample]) -> String {

@@ -12,10 +12,12 @@ pub(crate) struct ListRow<'a> {
     pub(crate) writers: Writers,
     /// The numbers of the supplier's present and former names.
     pub(crate) supplier: &'a [u32],
+    /// Whether the list's price applies even against staff's, because the law fixes it or staff have asked for it.
+    pub(crate) is_price_binding: bool,
 }
 
 /// Whether the [`Writers`] of a book decide about a row. They are read only then.
-pub(crate) fn needs_writers(row: &Fields, book: &ItemState) -> bool {
+pub(crate) fn needs_writers(row: &Fields, book: &ItemState, is_price_binding: bool) -> bool {
     let Fields { title, subtitle, series, volume, authors, topic, on_sale, cost, .. } = row.differing_from(book);
     // Few books have these at first, and a list may fill them in for a million.
     let overwrites = [(subtitle, &book.subtitle), (series, &book.series), (volume, &book.volume)]
@@ -24,16 +26,23 @@ pub(crate) fn needs_writers(row: &Fields, book: &ItemState) -> bool {
     overwrites
         || title.or(authors).or(topic).is_some()
         || on_sale.is_some()
-        || cost.is_some() && !book.sku.value.is_empty()
+        || cost.is_some() && !(is_price_binding && book.sku.value.is_empty())
 }
 
 impl ListRow<'_> {
     /// Whether the book keeps a price that differs from the list's. One with an own number may be a signed copy, unless its price
-    /// has come from a list, or was that of the last one.
+    /// has come from a list, or was that of the last one and may be replaced.
     pub(crate) fn keeps_own_price(&self, price: Option<Money>, last: &SupplierList) -> bool {
-        let follows_list =
-            matches!(self.writers.price, Writer::List(_)) || last.price(self.book.id) == Some(self.book.cost.value);
+        let had_list_price = last.price(self.book.id) == Some(self.book.cost.value);
+        let follows_list = matches!(self.writers.price, Writer::List(_)) || had_list_price && !self.has_staff_price();
         price.is_some_and(|price| self.book.differs_from_list(price)) && !follows_list
+    }
+
+    /// Whether the book has a price that staff have typed, into a form or into a file of their own, and that no list replaces.
+    pub(crate) fn has_staff_price(&self) -> bool {
+        matches!(self.writers.price, Writer::Staff | Writer::StaffFile)
+            && !self.book.cost.value.is_zero()
+            && !self.is_price_binding
     }
 
     /// Leaves in a row's titles, series, authors, topic and first day of sale only what it may change. Returns whether it would
@@ -97,8 +106,8 @@ mod tests {
             (Writer::Staff, None, day(10)),
         ] {
             let mut row = Fields { on_sale: Some(listed), ..Fields::default() };
-            ListRow { book: &book, writers: Writers { on_sale: writer, ..Writers::default() }, supplier: &[7] }
-                .restrict(&mut row);
+            let writers = Writers { on_sale: writer, ..Writers::default() };
+            ListRow { book: &book, writers, supplier: &[7], is_price_binding: false }.restrict(&mut row);
             assert_eq!(row.on_sale.unwrap_or(day(10)), expected, "{writer:?} {listed:?}");
         }
     }

@@ -1,56 +1,27 @@
-//! Prices with currencies, decimal commas and groups of thousands.
+//! Prices in files: as people write them, and as spreadsheets compute them.
 
 use super::optional::Taken;
 use domain::message::{Message, ValueError};
 use domain::{Money, NotValid};
 
-/// Signs of currencies. `table::prices` checks that they are the shop's.
-const SIGNS: [char; 14] = ['€', '$', '£', '¥', '₹', '₽', '₩', '₺', '₴', '₫', '฿', '₪', '₦', '¢'];
-/// Other names of currencies, in lower case. Three letters are always a code.
-const NAMES: [&str; 14] = ["euro", "euros", "us", "a", "c", "r", "nz", "hk", "fr", "sfr", "kr", "kč", "zł", "rs"];
-/// Separators of thousands only.
-pub(super) const GROUPS: [char; 7] = ['\'', '’', ' ', '\u{a0}', '\u{2009}', '\u{202f}', '_'];
 /// The part of a cent that is an error of binary fractions.
 const NOISE: f64 = 1e-6;
 
-/// Parses a price: `9,50 €`, `EUR 9.50`, `1.249,99`, `1'249.99`.
-///
-/// # Errors
-/// The reason, also for the ambiguous `1.249`, whose point may separate thousands or decimals.
+/// Parses a price. `table::prices` checks that its currency is the shop's.
 pub(crate) fn price(text: &str) -> Result<Money, Message> {
-    let shown = || text.chars().take(40).collect::<String>();
-    let other = || Message::quoted(shown(), ValueError::Price);
+    let invalid = || Message::quoted(format!("{text:.40}"), ValueError::Price);
     if let Some(price) = of_exponent(text) {
-        return price.map_err(|_| other());
+        return price.map_err(|_| invalid());
     }
-    let begin = text.find(|letter: char| letter.is_ascii_digit()).ok_or_else(other)?;
-    let end = text.rfind(|letter: char| letter.is_ascii_digit()).map_or(text.len(), |end| end + 1);
-    // Include a leading decimal separator, as in `.50`.
-    let begin = if text[..begin].ends_with(['.', ',']) && !text[..begin].ends_with("s.") { begin - 1 } else { begin };
-    let behind = text[end..].trim_start_matches([',', '.', '-', '–', '—']);
-    if !is_currency(&text[..begin]) || !is_currency(behind) {
-        return Err(other());
+    match Money::typed(text) {
+        Ok(price) => Ok(price),
+        Err(ambiguous @ ValueError::AmbiguousPrice(..)) => Err(ambiguous.into()),
+        // Programs write the error of binary fractions too: `10.700000000000001`.
+        Err(_) => match computed_price(&text.replace(',', ".")) {
+            Ok((Some(price), None)) => Ok(price),
+            _ => Err(invalid()),
+        },
     }
-    let number = &text[begin..end];
-    let (whole, decimals) = parts(number).ok_or_else(other)?;
-    if decimals.len() == 3
-        && !number.contains(GROUPS)
-        && (1..=3).contains(&whole.len())
-        && whole != "0"
-        && is_alone(number)
-    {
-        let thousands = format!("{whole}{decimals}");
-        return Err(ValueError::AmbiguousPrice(shown(), thousands, format!("{whole}.{decimals}")).into());
-    }
-    let whole = if whole.is_empty() { "0" } else { whole.as_str() };
-    // Programs write the error of binary fractions too: `10.700000000000001`.
-    if decimals.len() > 2
-        && let Ok((Some(price), None)) = computed_price(&format!("{whole}.{decimals}"))
-    {
-        return Ok(price);
-    }
-    let written = if decimals.is_empty() { whole.to_owned() } else { format!("{whole}.{decimals}") };
-    written.parse().map_err(|_| other())
 }
 
 /// Rounds a number of a workbook to cents, as a cell shows a price from a formula. Returns a message if it had more decimals.
@@ -80,32 +51,6 @@ fn of_exponent(text: &str) -> Option<Result<Money, NotValid>> {
     let value: f64 = text.parse().ok().filter(|_| is_number)?;
     // The shortest form of the number, as it was typed.
     Some(value.to_string().parse())
-}
-
-/// Whether a point or comma is the only separator.
-fn is_alone(number: &str) -> bool {
-    number.matches(['.', ',']).count() == 1
-}
-
-fn is_currency(text: &str) -> bool {
-    let name: String = text.chars().filter(|letter| !SIGNS.contains(letter) && !letter.is_whitespace()).collect();
-    let name = name.trim_end_matches('.');
-    name.is_empty()
-        || (name.len() == 3 && name.bytes().all(|letter| letter.is_ascii_alphabetic()))
-        || NAMES.contains(&name.to_lowercase().as_str())
-}
-
-/// Divides a number into its whole part, without separators, and its decimals.
-fn parts(number: &str) -> Option<(String, String)> {
-    let points = [number.matches('.').count(), number.matches(',').count()];
-    let last = number.rfind(['.', ',']);
-    // A sign that occurs twice separates thousands.
-    let decimal = last.filter(|last| points[usize::from(number[*last..].starts_with(','))] == 1);
-    let (whole, decimals) = decimal.map_or((number, ""), |at| (&number[..at], &number[at + 1..]));
-    let groups: Vec<&str> = whole.split(|letter| GROUPS.contains(&letter) || matches!(letter, '.' | ',')).collect();
-    let is_grouped = groups.len() == 1 || (groups[0].len() <= 3 && groups[1..].iter().all(|group| group.len() == 3));
-    let is_number = groups.iter().chain([&decimals]).all(|part| part.bytes().all(|digit| digit.is_ascii_digit()));
-    (is_grouped && is_number).then(|| (groups.concat(), decimals.to_owned()))
 }
 
 #[cfg(test)]

@@ -1,8 +1,8 @@
 //! Numbers of units, with groups of thousands or with decimals that are zeros.
 
 use super::optional::Taken;
-use super::price::GROUPS;
 use domain::message::{Message, ValueError};
+use domain::money::GROUPS;
 use stock::command::MAX_UNITS;
 
 /// Parses a number of units: `3`, `3.00`, `1,200`, `1 200`. Returns it with a message if it is a guess.

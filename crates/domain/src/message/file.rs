@@ -264,6 +264,12 @@ pub enum ListNote {
     Changed(u64),
     #[error("Books that keep the title, author, topic or first day of sale that staff gave them: {0}.")]
     Corrected(u64),
+    #[error(
+        "Books that keep the price that staff gave them: {0}. --list-prices replaces it, except for special copies."
+    )]
+    KeptPrices(u64),
+    #[error("{0:?} keeps its price of {1}. The list has {2}.")]
+    KeptPrice(String, Money, Money),
     #[error("The file was read with the answers that were given for this supplier's last file with these columns.")]
     Recalled,
     #[error("The answers could not be saved with the supplier, so the next import will ask again.")]

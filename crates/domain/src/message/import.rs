@@ -47,6 +47,8 @@ pub enum ImportError {
     ShopChanged,
     #[error("The shop was restarted during this import. Send the file again to import the rest.")]
     Restarted,
+    #[error("The command has not finished this import. If it is no longer running, run it again to import the rest.")]
+    CommandUnfinished,
     #[error("This import has no changes that can be undone now.")]
     NothingToUndo,
     #[error("the shop has no supplier {0:?}. Add it under Settings first, or choose one of these: {1}")]

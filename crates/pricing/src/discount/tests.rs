@@ -84,11 +84,6 @@ fn a_percentage_stops_at_the_cap() {
     assert_eq!(prices(&in_country("ES", 5, code(Benefit::Percent(20))), &basket), Ok(vec![1891]));
     let german = in_country("DE", 0, code(Benefit::Percent(10)));
     assert_eq!(prices(&german, &basket), Err(Inapplicable::FixedPrices));
-    let by_staff = |reason| prices(&Discount::by_staff(reason, Benefit::Percent(10), german.rules), &basket);
-    assert_eq!(
-        [DiscountReason::Library, DiscountReason::Teacher].map(by_staff),
-        [Ok(vec![1791]), Err(Inapplicable::FixedPrices)]
-    );
 }
 
 #[test]

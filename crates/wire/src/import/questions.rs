@@ -30,17 +30,16 @@ pub enum Question {
     ShrunkList { before: u64, now: u64 },
     /// A file of changes comes when the supplier's list is outdated, so others may be missing between them.
     MissedChanges,
-    /// The export of a shop has no column for authors, and these may have them. Each comes with its first values. Only a check at
-    /// the desk asks this, so that scripts keep working.
+    /// The export of a shop has no column for authors, and these may have them. Each comes with its first values.
     AuthorColumn(Vec<(String, Vec<String>)>),
-    /// The export of a shop has no quantity for this many new books. Only the desk asks; a command warns.
+    /// The export of a shop has no quantity for this many new books.
     MissingQuantities(u64),
-    /// These rows add books with a price of zero. Only the desk asks; a command warns.
+    /// These rows add books with a price of zero.
     ZeroPrices(Excerpt<Message>),
-    /// The export of a shop has this many books on sale. Only the desk asks; a command warns.
+    /// The export of a shop has this many books on sale.
     #[serde(rename = "sales")]
     Promotions(u64),
-    /// These new items have no ISBN, and may be other goods. They are listed by category. Only the desk asks; a command warns.
+    /// These new items have no ISBN, and may be other goods. They are listed by category.
     WithoutIsbn(BTreeMap<String, Excerpt<String>>),
 }
 
@@ -160,9 +159,12 @@ pub struct Answers {
     /// The answers to [`Question::WithoutIsbn`]: whether the items of a category are other goods.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub goods: BTreeMap<String, bool>,
-    /// The same for all categories.
+    /// The same for all other categories.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub all_goods: Option<bool>,
+    /// Let a supplier's list replace the prices that staff have set.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub all_goods: bool,
+    pub takes_list_prices: bool,
 }
 
 impl Answers {

@@ -16,7 +16,6 @@ use web::field::Field;
 use web::form_error::Error;
 use web::form_fields::Fields;
 use web::page::{cover_href, private_page};
-use wire::book::BookEntry;
 
 /// The fields below the grades.
 pub(super) const FIELDS: [BookField; 4] =
@@ -73,7 +72,7 @@ impl StockedIsbn {
         Ok((!offers.is_empty()).then_some(Self { isbn, offers }))
     }
 
-    fn new_book(&self) -> Option<&ItemState> {
+    pub(super) fn new_book(&self) -> Option<&ItemState> {
         offers::new_book(self.offers.iter().map(|book| book.state()))
     }
 
@@ -133,29 +132,5 @@ impl UsedCopyPage<'_> {
         let name = if book.sku.value.is_empty() { texts.authors(&book.authors.value) } else { book.sku.value.clone() };
         let place = (!book.shelf().is_empty()).then(|| texts.desk_scan().on_shelf(book.shelf()));
         [name].into_iter().chain(place).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
-    }
-}
-
-impl BookForm<'_> {
-    /// Asks once if a copy is to cost far more than the new book, or ten times as much as another used copy.
-    pub(super) fn confirm_price(
-        &mut self,
-        entry: BookEntry,
-        stocked: Option<&StockedIsbn>,
-    ) -> Result<BookEntry, Vec<Error>> {
-        let texts = self.desk.texts;
-        let price = entry.price.to_string();
-        let Some(stocked) = stocked.filter(|_| self.text("confirmed") != price) else { return Ok(entry) };
-        let usual = stocked.original().cost.value;
-        let shown = self.desk.money(usual.cents().into());
-        let question = match stocked.new_book() {
-            Some(_) if offers::is_far_above_new(entry.price, usual) => texts.used_books().far_above_new(shown),
-            None if usual < entry.price && usual.differs_tenfold(entry.price) => {
-                texts.used_books().far_above_copy(shown)
-            }
-            _ => return Ok(entry),
-        };
-        self.values.insert("confirmed".into(), price);
-        Err(vec![Error::in_field("price", question)])
     }
 }

@@ -4,9 +4,10 @@ use crate::book_price::format_price;
 use crate::days_form::{day_fields, day_text, read_days};
 use crate::scope_form::{read_scope, scope_choices, scope_value};
 use desk::access::Desk;
-use desk::price::{parse_percent, parse_price};
+use desk::price::{amount_question, parse_percent, parse_price};
 use domain::Money;
 use domain::calendar::Date;
+use domain::money::AmountKind;
 use pricing::{Benefit, DiscountCode};
 use serde::Deserialize;
 use std::num::NonZeroU32;
@@ -33,6 +34,8 @@ pub(crate) struct CodeForm {
     first_day: String,
     last_day: String,
     max_uses: String,
+    /// The [`Self::terms`] that are stored, or about which the page has asked.
+    pub(super) confirmed: String,
 }
 
 impl CodeForm {
@@ -42,7 +45,7 @@ impl CodeForm {
             Benefit::Amount(amount) => (AMOUNT, format_price(texts, currency, amount)),
             Benefit::FreeDelivery => (FREE_DELIVERY, String::new()),
         };
-        Self {
+        let form = Self {
             former: code.name.to_string(),
             shown: serde_json::json!(code).to_string(),
             name: code.name.to_string(),
@@ -53,7 +56,39 @@ impl CodeForm {
             first_day: day_text(code.days.first),
             last_day: day_text(code.days.last),
             max_uses: code.max_uses.map_or_default(|uses| uses.to_string()),
+            confirmed: String::new(),
+        };
+        Self { confirmed: form.terms(), ..form }
+    }
+
+    fn terms(&self) -> String {
+        [&self.benefit, &self.value, &self.minimum, &self.max_uses].map(String::as_str).join("/")
+    }
+
+    /// Asks once about amounts that look like slips, and about a code with which anyone can get books for next to nothing.
+    pub(super) fn confirm(
+        &mut self,
+        code: DiscountCode,
+        texts: Texts,
+        currency: &str,
+    ) -> Result<DiscountCode, Vec<Error>> {
+        let about = |field, kind, amount| Some(Error::in_field(field, amount_question(texts, currency, kind, amount)?));
+        let (about_value, is_over_half) = match code.benefit {
+            Benefit::Percent(percent) => (None, percent > 50),
+            Benefit::Amount(amount) => {
+                (about("value", AmountKind::Discount, amount), amount.times(2) > code.minimum.times(1))
+            }
+            Benefit::FreeDelivery => (None, false),
+        };
+        let about_uses = (is_over_half && code.max_uses.is_none())
+            .then(|| Error::in_field("max_uses", texts.desk_discounts().unlimited_code()));
+        let about_minimum = about("minimum", AmountKind::MinimumSpend, code.minimum);
+        let questions: Vec<Error> = [about_value, about_minimum, about_uses].into_iter().flatten().collect();
+        if questions.is_empty() || self.confirmed == self.terms() {
+            return Ok(code);
         }
+        self.confirmed = self.terms();
+        Err(questions)
     }
 
     /// Returns the form that adds the code again, and so replaces no other one of its name.
@@ -61,7 +96,7 @@ impl CodeForm {
         Self { former: String::new(), ..self }
     }
 
-    pub(super) fn pairs(&self) -> [(&'static str, &str); 10] {
+    pub(super) fn pairs(&self) -> [(&'static str, &str); 11] {
         [
             ("former", &self.former),
             ("shown", &self.shown),
@@ -73,6 +108,7 @@ impl CodeForm {
             ("first_day", &self.first_day),
             ("last_day", &self.last_day),
             ("max_uses", &self.max_uses),
+            ("confirmed", &self.confirmed),
         ]
     }
 

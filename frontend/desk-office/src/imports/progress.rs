@@ -9,12 +9,12 @@ use crate::books::fields::FIELDS;
 use askama::Template;
 use desk::access::Desk;
 use desk::page::HintedButton;
-use domain::message::ListNote;
+use domain::message::{ListNote, Message};
 use domain::{BookField, Problem};
 use text::{Fact, Texts};
 use uuid::Uuid;
 use web::field::Choice;
-use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Question, SHOPIFY_INVENTORY, Status, UndoPhase};
+use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Preview, Question, SHOPIFY_INVENTORY, Status, UndoPhase};
 
 /// Maximum bad rows on a page. The CSV file has more.
 const MAX_SHOWN: usize = 50;
@@ -59,6 +59,8 @@ pub(super) struct Progress {
     choices: Vec<RadioGroup>,
     /// The number of prices that need a tick.
     tenfold: Option<u64>,
+    /// Whether books keep prices that differ from those of a supplier's list.
+    keeps_prices: bool,
     brings_nothing: bool,
     is_inventory: bool,
     digest: String,
@@ -71,6 +73,10 @@ pub(super) struct Progress {
     rows: Vec<BadRowText>,
     /// Text about the bad rows that are not shown.
     more: String,
+}
+
+fn keeps_prices(preview: &Preview) -> bool {
+    preview.warnings.iter().any(|warning| matches!(warning, Message::List(ListNote::KeptPrices(_))))
 }
 
 impl Progress {
@@ -126,6 +132,7 @@ impl Progress {
                 && choices.is_empty()
                 && !brings_nothing,
             choices,
+            keeps_prices: !status.options.answers.takes_list_prices && preview.is_some_and(keeps_prices),
             brings_nothing,
             is_inventory: status.export == SHOPIFY_INVENTORY,
             tenfold: preview.map(|preview| preview.tenfold).filter(|books| *books > 0),

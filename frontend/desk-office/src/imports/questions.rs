@@ -27,6 +27,7 @@ const ALL_AVAILABLE: &str = "all-available";
 const CHANGES: &str = "changes";
 const NEXT_CHANGES: &str = "next-changes";
 const WHOLE: &str = "whole";
+pub(super) const LIST_PRICES: &str = "list-prices";
 const SKIP: &str = "skip";
 const USED: &str = "used";
 const SAME: &str = "same";
@@ -243,6 +244,7 @@ pub(super) fn read_answers(earlier: Answers, is_list: bool, form: &BTreeMap<Stri
                 ALL_AVAILABLE => answers.all_available = true,
                 CHANGES => answers.is_changes = true,
                 NEXT_CHANGES => answers.allow_gap = true,
+                LIST_PRICES => answers.takes_list_prices = true,
                 WHOLE => answers.allow_shrink = true,
                 other => answers.dropped.extend(other.strip_prefix(DROP).map(String::from)),
             }

@@ -4,8 +4,9 @@ use super::page::Entries;
 use super::submission::INVOICE_QUESTION;
 use super::{choices, shop_fields};
 use desk::access::Desk;
+use domain::discount::DiscountReason;
 use settings::accepted_payments::STAFF;
-use settings::discounts::usual_cap;
+use settings::discounts::{cap_setting, usual_cap, usual_reason_cap};
 use settings::duties::Duty;
 use settings::{EVERYONE, Kind, Setting, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN};
 use shop::admin::currency_lock::CurrencyLock;
@@ -63,7 +64,7 @@ pub(super) fn of_setting(desk: &Desk, entries: &Entries, lock: Option<CurrencyLo
             let value = |choice| if choice == default && plain.value != choice { "" } else { choice };
             choice(&[(value(EVERYONE), words.for_everyone()), (value(WITH_TOKEN), words.with_token())])
         }
-        Setting::FixedPrices => fixed_prices_field(entries, texts),
+        _ if setting.kind() == Kind::DiscountCap => cap_field(desk, entries, setting),
         Setting::Url if !entries.deployment.url.is_empty() => {
             Field { hint: words.default_url_hint(&entries.deployment.url), ..plain }
         }
@@ -111,10 +112,15 @@ pub(super) fn cap_label(cap: Option<u8>, texts: Texts) -> String {
     }
 }
 
-fn fixed_prices_field(entries: &Entries, texts: Texts) -> Field {
-    let usual = cap_label(usual_cap(entries.draft.texts[&Setting::Country].parse().ok()).0, texts);
-    let field = entries.field(texts, Setting::FixedPrices);
-    Field { hint: format!("{} {}", field.hint, texts.desk_discounts().as_in_country(usual)), ..field }
+fn cap_field(desk: &Desk, entries: &Entries, setting: Setting) -> Field {
+    let country = entries.draft.texts[&Setting::Country].parse().ok();
+    let usual = match DiscountReason::ALL.into_iter().find(|reason| cap_setting(*reason) == setting) {
+        Some(reason) => usual_reason_cap(reason, country, desk.settings().discount_cap()),
+        None => usual_cap(country),
+    };
+    let default = desk.texts.desk_discounts().as_in_country(cap_label(usual.0, desk.texts));
+    let field = entries.field(desk.texts, setting);
+    Field { hint: format!("{} {default}", field.hint).trim_start().to_owned(), ..field }
 }
 
 /// Returns the fields of the host and the port.

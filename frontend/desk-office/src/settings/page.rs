@@ -8,7 +8,7 @@ use super::legal::{self, LegalLink};
 use super::payments::{ONLINE_TICKS, PaymentsView};
 use super::rates::RatesView;
 use super::stripe::StripeView;
-use super::submission::{Action, RATE_QUESTIONED, Submission, box_name, code_of, removal_name};
+use super::submission::{AMOUNTS_QUESTIONED, Action, RATE_QUESTIONED, Submission, box_name, code_of, removal_name};
 use super::table::TableView;
 use super::{choices, fields};
 use crate::book_price::missing_rate;
@@ -245,6 +245,8 @@ impl SectionView {
         self.rates = RatesView::new(desk, &entries.draft).filter(|_| is_stored);
         if self.rates.is_none() {
             self.fields.extend(fields::invoice_question(entries, desk.texts));
+            let questioned = entries.submission.questioned_amounts.clone();
+            self.hidden.extend(questioned.map(|amounts| (AMOUNTS_QUESTIONED.to_owned(), amounts)));
             self.add_table(desk, Table::Delivery, entries);
         }
     }

@@ -11,7 +11,7 @@ use domain::customer::Country;
 use domain::money::{currency_code, shop_currency};
 use settings::address::AddressFields;
 use settings::proposals::Proposal;
-use settings::rows::{CellError, Row, Table, nationwide_rate};
+use settings::rows::{CellError, Column, Row, Table, nationwide_rate, supplier_origins};
 use settings::stripe_key::{self, is_unclear_currency};
 use settings::{Kind, Setting, SettingError, SettingsForm, SettingsSection, ShopSettings, TAX_ADDED};
 use shop::Shop;
@@ -22,6 +22,8 @@ use text::{Texts, currencies};
 pub(super) const CURRENCY_CODE: &str = "currency.code";
 /// The hidden field of a page that has questioned a rate for the whole United States.
 pub(super) const RATE_QUESTIONED: &str = "vat.questioned";
+/// The hidden field with the amounts of delivery rates that the page has questioned.
+pub(super) const AMOUNTS_QUESTIONED: &str = "delivery.questioned";
 /// The field that asks a shop with its first delivery rate who may pay by invoice.
 pub(super) const INVOICE_QUESTION: &str = "delivery.invoice_for";
 /// Maximum rows of a table. No text of a setting has room for more.
@@ -73,6 +75,8 @@ pub(super) struct Submission {
     /// Whether a new country has filled in other settings.
     pub(super) has_proposals: bool,
     pub(super) has_questioned_rate: bool,
+    /// The value of [`AMOUNTS_QUESTIONED`] for the next page.
+    pub(super) questioned_amounts: Option<String>,
     /// What was chosen in [`INVOICE_QUESTION`].
     pub(super) invoice_answer: Option<String>,
 }
@@ -99,6 +103,7 @@ impl Submission {
         submission.read_invoice_answer(&mut fields);
         submission.has_proposals = add_proposals(&mut fields, settings, currency);
         submission.read_currency(&mut fields, currency, texts);
+        submission.question_amounts(&mut fields, settings, currency, texts);
         read_address(&mut fields);
         read_mail_server(&mut fields);
         read_ticks(&mut fields);
@@ -120,6 +125,9 @@ impl Submission {
         let name = table.setting().name();
         let Some(shown) = fields.remove(&format!("{name}.shown")) else { return };
         let mut rows = take_rows(fields, table);
+        if table == Table::Suppliers {
+            self.form.supplier_origins = supplier_origins(&rows);
+        }
         let may_question = table == Table::Tax && fields.remove(RATE_QUESTIONED).is_none();
         let question = nationwide_rate(&shown, &rows, texts).filter(|_| table == Table::Tax);
         let errors = match self.action {
@@ -155,6 +163,20 @@ impl Submission {
         let has_choice = fields.get(Setting::InvoiceFor.name()).is_some_and(|text| !text.is_empty());
         if let Some(answer) = self.invoice_answer.clone().filter(|_| has_rates && !has_choice) {
             fields.insert(Setting::InvoiceFor.name().into(), answer);
+        }
+    }
+
+    /// Asks once about new delivery prices that look like slips.
+    fn question_amounts(&mut self, fields: &mut Fields, settings: &ShopSettings, currency: &str, texts: Texts) {
+        let questioned = fields.remove(AMOUNTS_QUESTIONED);
+        let Some(text) = fields.get(Setting::Delivery.name()) else { return };
+        let currency = fields.get(Setting::Currency.name()).map_or(currency, String::as_str);
+        let amounts = settings::implausible_delivery_amounts(text, settings.delivery(), currency);
+        let shown: Vec<String> = amounts.iter().map(|amount| texts.money(amount.cents().into(), currency)).collect();
+        self.questioned_amounts = Some(shown.join(" / ")).filter(|shown| !shown.is_empty());
+        if let Some(shown) = self.questioned_amounts.as_ref().filter(|_| self.questioned_amounts != questioned) {
+            let message = texts.desk_books().unusual_amount(shown);
+            self.errors.push(SettingError { setting: Setting::Delivery, message });
         }
     }
 
@@ -220,7 +242,7 @@ pub(super) fn take_rows(fields: &mut Fields, table: Table) -> Vec<Row> {
     let cell = |name: &str| {
         let (number, column) = name.strip_prefix(table.setting().name())?.strip_prefix('.')?.split_once('.')?;
         let number = number.parse::<usize>().ok().filter(|number| *number < MAX_ROWS)?;
-        Some((number, *table.columns().iter().find(|one| one.name() == column)?))
+        Some((number, *table.columns().iter().chain([&Column::Origin]).find(|one| one.name() == column)?))
     };
     let mut rows: BTreeMap<usize, Row> = BTreeMap::new();
     fields.retain(|name, text| {

@@ -43,6 +43,8 @@ pub(super) struct RowView {
     /// What it is about, such as the country.
     pub(super) title: String,
     pub(super) cells: Vec<Field>,
+    /// The value of its hidden [`Column::Origin`]; empty if it has none.
+    pub(super) origin: String,
 }
 
 impl TableView {
@@ -145,6 +147,7 @@ impl Columns {
         RowView {
             title: format!("{subject} {}", row.get(Column::RateName)).trim_end().to_owned(),
             cells: self.lists.iter().map(cell).collect(),
+            origin: row.get(Column::Origin).to_owned(),
             name,
         }
     }
@@ -174,6 +177,7 @@ fn control(column: Column, value: &str, list: Vec<ChoiceGroup>) -> Control {
         | Column::PostalCodes
         | Column::CutOff
         | Column::Start
+        | Column::Origin
         | Column::NewClass => Control::Line,
         Column::Text => Control::Lines(3),
     }
@@ -228,6 +232,7 @@ fn list(column: Column, rows: &[Row], settings: &ShopSettings, texts: Texts) -> 
         | Column::Email
         | Column::CutOff
         | Column::WorkingDays
+        | Column::Origin
         | Column::Text => Vec::new(),
     }
 }
@@ -254,7 +259,7 @@ const fn label(column: Column, texts: Texts) -> &'static str {
         Column::Mail => words.mail_title(),
         Column::Language => words.mail_language(),
         Column::Text => words.mail_text(),
-        Column::Name => texts.desk_supply().name(),
+        Column::Name | Column::Origin => texts.desk_supply().name(),
         Column::Email => texts.desk_supply().email(),
         Column::CutOff => texts.desk_supply().cut_off(),
         Column::WorkingDays => texts.desk_supply().working_days(),

@@ -6,7 +6,6 @@ use actix_web::http::StatusCode;
 use domain::balance::BlockReason;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceRefusal, CardOrigin};
-use domain::money::check_price;
 use serve::clock;
 use shop::gift_cards::CounterError;
 use text::Texts;
@@ -102,8 +101,7 @@ impl FormRefusal {
 
 /// Reads an amount above zero that staff have typed, as cents.
 pub(super) fn read_amount(texts: Texts, currency: &str, typed: &str) -> Result<u64, FormRefusal> {
-    let amount =
-        parse_amount(typed, currency).filter(|amount| !amount.is_zero() && check_price(*amount, currency).is_ok());
+    let amount = parse_amount(typed, currency).filter(|amount| !amount.is_zero());
     let example = || texts.typed_amount(EXAMPLE_CENTS, currency);
     let invalid = || FormRefusal::invalid(texts.desk_payments().invalid_amount(typed, example()));
     amount.map(|amount| amount.cents().into()).ok_or_else(invalid)

@@ -6,9 +6,10 @@ use super::{encode, parse_list};
 use crate::access::{Desk, Seller, SellerForm};
 use crate::orders::outcome::refusal;
 use crate::page::{DeskFrame, PageResult, Section};
-use crate::price::parse_price;
+use crate::price::{amount_question, parse_price};
 use actix_web::http::StatusCode;
 use askama::Template;
+use domain::money::AmountKind;
 use domain::{BookField, Isbn, ItemId, ItemState, OperatorName, Problem, topic};
 use isbn_lookup::Lookup;
 use serde::Deserialize;
@@ -40,6 +41,8 @@ pub(crate) struct TitleForm {
     title: String,
     authors: String,
     price: String,
+    /// The price about which the page has asked.
+    confirmed: String,
 }
 
 impl TitleForm {
@@ -47,11 +50,16 @@ impl TitleForm {
         Ok(super::href(&parse_list(Mode::Phone, &self.list)?))
     }
 
-    fn entry(&self, isbn: Isbn, texts: Texts, currency: &str, by: &OperatorName) -> Result<BookEntry, Error> {
+    fn entry(&mut self, isbn: Isbn, texts: Texts, currency: &str, by: &OperatorName) -> Result<BookEntry, Error> {
         if self.title.trim().is_empty() {
             return Err(Error::in_field("title", texts.desk_waiting().needs_title()));
         }
         let price = parse_price(texts, currency, &self.price).map_err(|reason| Error::in_field("price", reason))?;
+        let question = amount_question(texts, currency, AmountKind::BookPrice, price);
+        if let Some(question) = question.filter(|_| self.confirmed != self.price) {
+            self.confirmed.clone_from(&self.price);
+            return Err(Error::in_field("price", question));
+        }
         let details = vec![
             Detail::Isbn(Some(isbn)),
             Detail::Title(self.title.clone()),
@@ -84,7 +92,7 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
 }
 
 /// Enters the book, and returns to the list. A book that has the ISBN by now stays as it is.
-pub(crate) async fn submit(SellerForm(desk, form): SellerForm<TitleForm>) -> PageResult {
+pub(crate) async fn submit(SellerForm(desk, mut form): SellerForm<TitleForm>) -> PageResult {
     let back = form.list_href()?;
     let isbn = form.isbn.parse().map_err(|_| Problem::invalid("isbn", ""))?;
     let error = match form.entry(isbn, desk.texts, &desk.shop.currency, desk.who()) {

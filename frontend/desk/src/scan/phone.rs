@@ -280,7 +280,7 @@ impl<'a> PhoneOrder<'a> {
 
     fn discount(&self) -> Result<Option<Discount>, Error> {
         let currency = &self.desk.shop.currency;
-        self.discount_form().read(self.desk.texts, currency, self.settings.discount_rules(currency))
+        self.discount_form().read(self.desk.texts, currency, &self.settings)
     }
 
     /// The reasons for which the order can be tax-free; none in a shop without tax rates.
@@ -442,7 +442,7 @@ impl<'a> PhoneOrder<'a> {
             extras: self.extra_fields(&errors),
             lines: self.summary_lines(known).await,
             total: quoted.as_deref().map_err(String::clone).and_then(|quoted| self.total(quoted)),
-            discount: self.discount_form().fields(texts, &errors),
+            discount: self.discount_form().fields(texts, &self.settings, &errors),
             errors,
         };
         private_page(status, &page)

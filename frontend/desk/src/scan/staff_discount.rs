@@ -3,8 +3,10 @@
 use crate::price::{parse_percent, parse_price};
 use domain::billing::goods_cents;
 use domain::discount::{DiscountReason, discount_cents};
+use domain::money::has_decimals;
 use domain::sale::SoldLine;
 use pricing::{Benefit, Discount, DiscountRules, Inapplicable, QuoteLine};
+use settings::ShopSettings;
 use text::Texts;
 use web::field::{Choice, Control, Field};
 use web::form_error::Error;
@@ -23,14 +25,14 @@ pub(super) struct DiscountForm<'a> {
 
 impl DiscountForm<'_> {
     /// Returns the discount; `None` if none is typed.
-    pub(super) fn read(self, texts: Texts, currency: &str, rules: DiscountRules) -> Result<Option<Discount>, Error> {
+    pub(super) fn read(self, texts: Texts, currency: &str, settings: &ShopSettings) -> Result<Option<Discount>, Error> {
         let words = texts.desk_discounts();
         let text = self.discount.trim().trim_start_matches('-');
         let benefit = if text.is_empty() {
             return Ok(None);
         } else if text.ends_with('%') {
             parse_percent(text, 100).map(Benefit::Percent)
-        } else if parse_percent(text, 100).is_some() {
+        } else if parse_percent(text, 100).is_some() || has_decimals(currency) && text.parse::<u32>().is_ok() {
             return Err(Error::in_field(DISCOUNT, words.unclear_discount(text)));
         } else {
             parse_price(texts, currency, text).ok().filter(|amount| !amount.is_zero()).map(Benefit::Amount)
@@ -38,12 +40,17 @@ impl DiscountForm<'_> {
         let benefit = benefit.ok_or_else(|| Error::in_field(DISCOUNT, words.invalid_discount()))?;
         let reason = DiscountReason::ALL.into_iter().find(|reason| reason.as_str() == self.reason);
         let reason = reason.ok_or_else(|| Error::in_field(REASON, words.choose_reason()))?;
+        let rules = DiscountRules { cap: settings.reason_cap(reason), ..settings.discount_rules(currency) };
         Ok(Some(Discount::by_staff(reason, benefit, rules)))
     }
 
-    pub(super) fn fields(self, texts: Texts, errors: &[Error]) -> Fields {
+    pub(super) fn fields(self, texts: Texts, settings: &ShopSettings, errors: &[Error]) -> Fields {
         let words = texts.desk_discounts();
-        let reasons = DiscountReason::ALL.map(|reason| Choice::new(reason.as_str(), texts.discount_reason(reason)));
+        let label = |reason| match settings.reason_cap(reason).0 {
+            Some(percent @ 1..) => words.capped_reason(texts.discount_reason(reason), percent),
+            Some(0) | None => texts.discount_reason(reason).to_owned(),
+        };
+        let reasons = DiscountReason::ALL.map(|reason| Choice::new(reason.as_str(), label(reason)));
         let reasons = std::iter::once(Choice::new("", "–")).chain(reasons).collect();
         let discount = Field {
             value: self.discount.into(),
@@ -53,6 +60,9 @@ impl DiscountForm<'_> {
             ..Field::new(DISCOUNT, words.staff_discount())
         };
         let reason = Field::new(REASON, words.reason()).with_control(Control::from_choices(reasons, self.reason));
+        // One reason stands for both kinds of libraries, which German law treats differently.
+        let is_german = settings.country().is_some_and(|country| country.as_str() == "DE");
+        let reason = Field { hint: if is_german { words.german_libraries().into() } else { String::new() }, ..reason };
         Fields::new(texts, vec![discount.with_class("half"), reason.with_class("half")], errors).without_autocomplete()
     }
 }

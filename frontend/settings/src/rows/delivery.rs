@@ -52,7 +52,7 @@ pub(super) fn to_lines(rows: &[(usize, &Row)], currency: &str, texts: Texts, err
             if text.is_empty() && column != Column::Price {
                 return Some(None);
             }
-            let amount = parse_amount(text, currency).or_else(|| typed::amount(text));
+            let amount = parse_amount(text, currency).or_else(|| typed::is_free(text).then(Money::default));
             errors.require(amount, index, column, &no_amount).map(Some)
         };
         let amounts = (amount(Column::Price), amount(Column::Minimum), amount(Column::FreeFrom));

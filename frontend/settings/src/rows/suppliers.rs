@@ -2,6 +2,7 @@
 
 use super::{CellErrors, Column, Row, Table};
 use domain::supplier::Supplier;
+use std::collections::BTreeMap;
 use text::Texts;
 
 const MAX_WORKING_DAYS: u8 = 250;
@@ -22,7 +23,13 @@ pub(super) fn to_rows(text: &str) -> Vec<Row> {
             .zip(line.splitn(columns.len(), ';'))
             .fold(Row::default(), |row, (column, cell)| row.with(*column, cell))
     };
-    text.lines().map(row).filter(|row| !row.is_blank()).collect()
+    let with_origin = |row: Row| row.clone().with(Column::Origin, row.get(Column::Name));
+    text.lines().map(row).filter(|row| !row.is_blank()).map(with_origin).collect()
+}
+
+/// Returns the [`Column::Origin`] of each row by its name.
+pub fn supplier_origins(rows: &[Row]) -> BTreeMap<String, String> {
+    rows.iter().map(|row| (row.get(Column::Name).to_owned(), row.get(Column::Origin).to_owned())).collect()
 }
 
 pub(super) fn to_lines(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellErrors) -> Vec<String> {

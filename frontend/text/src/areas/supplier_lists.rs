@@ -24,6 +24,7 @@ texts! {
         nothing_listed:
             en "None of the titles in this list can be offered. The reasons are listed below.",
             de "Kein Titel dieser Liste lässt sich anbieten. Die Gründe stehen unten.";
+        take_prices: en "Use the list’s prices instead", de "Stattdessen die Listenpreise übernehmen";
         price_question:
             en "Which column contains the price your customers pay?",
             de "Welche Spalte enthält den Preis, den Ihre Kundschaft zahlt?";

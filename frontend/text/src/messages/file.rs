@@ -222,6 +222,12 @@ wording! {
         Corrected(n):
             en "Books that keep the title, author, category or on-sale date entered by your staff: {n}.",
             de "Bücher, die Titel, Autor, Kategorie oder Erstverkaufstag so behalten, wie Ihr Team sie erfasst hat: {n}.";
+        KeptPrices(n):
+            en "Books that keep the price set by your staff: {n}.",
+            de "Bücher, die den von Ihrem Team festgelegten Preis behalten: {n}.";
+        KeptPrice(title, own, listed):
+            en "“{title}” keeps your price of {own}. The list says {listed}.",
+            de "„{title}“ behält Ihren Preis von {own}. In der Liste steht {listed}.";
         Recalled:
             en "This file has the same columns as an earlier file from this supplier, so your previous answers were used.",
             de "Diese Datei hat dieselben Spalten wie eine frühere Datei dieses Lieferanten. Ihre letzten Antworten wurden deshalb übernommen.";

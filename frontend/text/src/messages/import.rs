@@ -52,6 +52,9 @@ wording! {
         ShopChanged:
             en "Some of the books in this file have changed in the shop since it was checked, so nothing was imported. Here are the results of a new check.",
             de "Einige Bücher aus dieser Datei wurden seit der Prüfung im Shop geändert, daher wurde nichts importiert. Hier sehen Sie das Ergebnis der neuen Prüfung.";
+        CommandUnfinished:
+            en "The command on the server hasn’t finished this import. If it’s no longer running, run it again to import the rest.",
+            de "Der Befehl auf dem Server hat diesen Import nicht abgeschlossen. Falls er nicht mehr läuft, führen Sie ihn noch einmal aus, um den Rest zu importieren.";
         Restarted:
             en "The shop was restarted during this import. Upload the file again to import the rest.",
             de "Der Shop wurde während dieses Imports neu gestartet. Laden Sie die Datei noch einmal hoch, um den Rest zu importieren.";

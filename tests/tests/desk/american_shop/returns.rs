@@ -30,7 +30,7 @@ async fn without_a_law_staff_decide_and_may_keep_the_postage() {
     service.submits("/desk/settings", &[("return_days", "7")]).await;
     let order = order(&service, MILWAUKEE, "Priority").await;
     pay_and_ship(&service, &order).await;
-    service.submits("/desk/settings", &[("delivery", "US 99; name Express")]).await;
+    service.submits("/desk/settings", &[("delivery", "US 49; name Express")]).await;
     service.posts_as_guest(303, &format!("{}/withdraw", order.link), &[("keep", "1:0")]).await;
     let mail = service.mail(BUYER, "Please wait to hear from us").await;
     assert_lacks(&mail.text, &["refund", "14 days"]);

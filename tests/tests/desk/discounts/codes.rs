@@ -66,7 +66,7 @@ async fn the_customer_sees_what_a_new_or_withdrawn_code_does_before_the_order() 
     let deleted = service.follows("/desk/discounts", &[("delete", "FIVE")]).await;
     let page = submit(&customer, &page, &typed).await;
     page.has_status(409).has_text(&["We can’t find this code", "Total to pay €24.00"]);
-    let names = ["former", "name", "benefit", "value", "scope", "minimum", "first_day", "last_day"];
+    let names = ["former", "name", "benefit", "value", "scope", "minimum", "first_day", "last_day", "confirmed"];
     let values = names.map(|name| tests::hidden(&deleted.text, name).expect(name));
     let undo: Vec<_> = names.into_iter().zip(values.iter().map(String::as_str)).collect();
     service.submits("/desk/discounts/code", &undo).await;
@@ -106,7 +106,7 @@ async fn a_refused_code_says_why_and_buys_nothing() {
         assert_has(&refusal.is_problem(409, "code-refused").text, &[for_programs]);
     }
     assert_eq!(service.report("titles.csv", 0).await, [""; 0]);
-    let twin = [("name", "big"), ("benefit", "percent"), ("value", "90")];
+    let twin = [("name", "big"), ("benefit", "percent"), ("value", "30")];
     service
         .posts("/desk/discounts/code", &twin)
         .await
@@ -168,6 +168,8 @@ async fn staff_give_a_discount_with_its_reason() {
     let list = list_of(&Clerk::new(service.desk.clone(), "phone").await.scans(&[LEDGER]).await);
     for (discount, reason, cause) in [
         ("10", "library", "Do you mean 10% or an amount?"),
+        ("500", "damaged", "Do you mean 500% or an amount?"),
+        ("5.00", "library", "These books have fixed prices"),
         ("10%", "", "Choose the reason"),
         ("10%", "teacher", "These books have fixed prices"),
     ] {
@@ -190,6 +192,19 @@ async fn staff_give_a_discount_with_its_reason() {
             [&customer[..], &[("discount", discount), ("discount_reason", "damaged"), ("amount", amount)]].concat();
         sends_from(&seller, "/desk/today", "/desk/scan/phone", &form).await.has_status(status);
     }
+}
+
+#[tokio::test]
+async fn each_reason_has_its_own_cap() {
+    let service = start(&[]).await;
+    let list = list_of(&Clerk::new(service.desk.clone(), "phone").await.scans(&[LEDGER]).await);
+    let total = async |reason| {
+        let form = [("list", &*list), ("discount", "45%"), ("discount_reason", reason), ("update", "1")];
+        tests::hidden(&service.posts("/desk/scan/phone", &form).await.text, "amount").unwrap_or_default()
+    };
+    assert_eq!([total("library").await, total("school").await, total("staff").await], ["2160", "2040", "1320"]);
+    service.submits("/desk/settings", &[("cap_library", "5"), ("cap_teacher", "20")]).await;
+    assert_eq!([total("library").await, total("teacher").await], ["2280", "1920"]);
 }
 
 #[tokio::test]

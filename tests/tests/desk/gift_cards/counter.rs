@@ -15,7 +15,7 @@ async fn staff_issue_spend_refund_and_block_a_card() {
     let (service, shop, desk) = (&paying.service, &paying.service.shop, &paying.service.desk);
     let page = desk.opens("/desk/gift-cards").await;
     assert_page("desk-gift-cards", &page.text);
-    let typo = [("what", "issue"), ("amount", "50,000"), ("origin", "sold")];
+    let typo = [("what", "issue"), ("amount", "50000"), ("origin", "sold")];
     sends_form(desk, &page, "/desk/gift-cards", &typo).await.has_text(&["€50,000.00 is a large amount"]);
     let issue = [("what", "issue"), ("amount", "50,00 €"), ("origin", "sold")];
     let issued = sends_form(desk, &page, "/desk/gift-cards", &issue).await;

@@ -39,7 +39,7 @@ async fn import(setting: &Setting, lines: u32) -> Result<[f64; 3], BenchError> {
         writeln!(text, "T{title},Title {title},novels,9,100").during("writing the books")?;
     }
     std::fs::write(&books, text).during("writing the books")?;
-    shop.catalog(&["import".as_ref(), books.as_os_str()]).await?;
+    shop.catalog(&["import".as_ref(), books.as_os_str(), "--books".as_ref()]).await?;
     std::fs::write(&sales, sales_file(lines)?).during("writing the sales")?;
 
     let time = async |options: &[&str], new_sales: u32| {

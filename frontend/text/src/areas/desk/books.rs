@@ -157,6 +157,12 @@ texts! {
             en "The rates for each class are under Settings.",
             de "Die Steuersätze der einzelnen Klassen finden Sie in den Einstellungen.";
         invalid_tax_class: en "Choose a class from the list.", de "Wählen Sie eine Klasse aus der Liste.";
+        unusual_amount(amount):
+            en "Is {amount} right? It’s an unusual amount, so it hasn’t been saved yet. Correct it, or save it again to confirm.",
+            de "Stimmt {amount}? Der Betrag ist ungewöhnlich und wurde daher noch nicht gespeichert. Korrigieren Sie ihn, oder speichern Sie zur Bestätigung noch einmal.";
+        may_be_goods:
+            en "Is this a book? It has no ISBN, author or format. For a mug or a bag, choose “Other goods”. If it is a book, save it again.",
+            de "Ist das ein Buch? ISBN, Autor und Format fehlen. Wählen Sie für eine Tasse oder Tasche „Andere Waren“. Ist es ein Buch, speichern Sie noch einmal.";
         price_jump(old, new):
             en "Going from {old} to {new} changes the price by a factor of ten or more, so it hasn’t been saved yet. If it’s correct, save it again to confirm.",
             de "Von {old} auf {new} ändert sich der Preis um den Faktor zehn oder mehr. Er wurde daher noch nicht gespeichert. Wenn er stimmt, speichern Sie ihn zur Bestätigung noch einmal.";

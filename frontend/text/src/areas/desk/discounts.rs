@@ -52,8 +52,8 @@ texts! {
         nothing_to_reduce: en "None of these books can get this price. The list says why.", de "Keines dieser Bücher kann diesen Preis bekommen. Die Liste nennt den Grund.";
         save_promotion: en "Save the sale", de "Angebot speichern";
         end_promotion: en "End the sale", de "Angebot beenden";
-        sale_saved: en { One: "The sale is saved for 1 book.", Other: "The sale is saved for {n} books." },
-            de { One: "Das Angebot ist für 1 Buch gespeichert.", Other: "Das Angebot ist für {n} Bücher gespeichert." };
+        sale_saved: en { One: "The sale is saved for 1 book. Change its price in your till too.", Other: "The sale is saved for {n} books. Change their prices in your till too." },
+            de { One: "Das Angebot ist für 1 Buch gespeichert. Ändern Sie den Preis auch in Ihrer Kasse.", Other: "Das Angebot ist für {n} Bücher gespeichert. Ändern Sie die Preise auch in Ihrer Kasse." };
         sale_ended: en { One: "1 book is back at its regular price.", Other: "{n} books are back at their regular prices." },
             de { One: "1 Buch hat wieder den regulären Preis.", Other: "{n} Bücher haben wieder den regulären Preis." };
         sale_undone: en { One: "Undone for 1 book.", Other: "Undone for {n} books." },
@@ -166,6 +166,9 @@ texts! {
         link_hint: en "This link enters it for the customer, for example from a newsletter:", de "Dieser Link trägt ihn automatisch ein, etwa aus einem Newsletter:";
         code_deleted(code): en "The code {code} is deleted. Orders that used it keep their discount.", de "Der Code {code} ist gelöscht. Bestellungen behalten ihren Rabatt.";
         no_codes: en "You don’t have any discount codes yet.", de "Sie haben noch keine Rabattcodes.";
+        unlimited_code:
+            en "Anyone can use this code again and again, and it can take more than half off. Limit its uses, or save it again to confirm.",
+            de "Jeder kann diesen Code beliebig oft einlösen und damit mehr als die Hälfte sparen. Begrenzen Sie die Einlösungen, oder speichern Sie zur Bestätigung noch einmal.";
         max_uses: en "Number of uses", de "Anzahl der Einlösungen";
         max_uses_hint:
             en "For all customers together. Uses count from when you first set a limit, and a cancelled order gives its use back.",
@@ -204,8 +207,12 @@ texts! {
         choose_reason: en "Choose the reason for the discount.", de "Wählen Sie den Grund für den Rabatt.";
         all_on_sale: en "These books are already on sale, so they get no further discount.", de "Diese Bücher sind bereits reduziert und bekommen keinen weiteren Rabatt.";
         needs_exception:
-            en "These books have fixed prices. Only a library, a school or a damaged copy can get this discount.",
-            de "Diese Bücher sind preisgebunden. Diesen Rabatt gibt es nur für Bibliotheken, Schulen und beschädigte Exemplare.";
+            en "These books have fixed prices. Enter a percentage, and choose a reason that allows it. An administrator can change the limits in the settings.",
+            de "Diese Bücher sind preisgebunden. Geben Sie Prozent ein, und wählen Sie einen Grund, der den Nachlass erlaubt. Die Grenzen kann ein Administrator in den Einstellungen ändern.";
+        capped_reason(reason, percent): en "{reason} (new books: up to {percent}%)", de "{reason} (neue Bücher: höchstens {percent} %)";
+        german_libraries:
+            en "Academic libraries may get only 5%.",
+            de "Wissenschaftliche Bibliotheken dürfen nur 5 % erhalten.";
         needs_administrator(percent):
             en "Only an administrator can give more than {percent}% off.",
             de "Mehr als {percent} % Rabatt kann nur ein Administrator gewähren.";
@@ -240,6 +247,20 @@ texts! {
         fixed_prices_hint:
             en "Some countries fix book prices by law. This limits codes and sales, including running ones. Enter 100 for no limit.",
             de "In manchen Ländern gilt die Buchpreisbindung. Die Einstellung begrenzt Rabattcodes und Angebote, auch laufende. 100 bedeutet keine Grenze.";
+        teacher_cap: en "Highest discount for teachers (%)", de "Höchster Nachlass für Lehrkräfte (%)";
+        book_group_cap: en "Highest discount for book groups (%)", de "Höchster Nachlass für Lesekreise (%)";
+        regular_customer_cap: en "Highest discount for regular customers (%)", de "Höchster Nachlass für Stammkundschaft (%)";
+        staff_cap: en "Highest discount for staff (%)", de "Höchster Nachlass für Personal (%)";
+        library_cap: en "Highest discount for libraries (%)", de "Höchster Nachlass für Bibliotheken (%)";
+        school_cap: en "Highest discount for schools (%)", de "Höchster Nachlass für Schulen (%)";
+        damaged_cap: en "Highest discount for damaged copies (%)", de "Höchster Nachlass für Mängelexemplare (%)";
+        other_cap: en "Highest discount for other reasons (%)", de "Höchster Nachlass für sonstige Gründe (%)";
+        teacher_cap_hint:
+            en "German law exempts only inspection copies for use in class.",
+            de "In Deutschland sind nur Prüfexemplare für den Unterricht ausgenommen.";
+        library_cap_hint:
+            en "In Germany, academic libraries may get only 5%.",
+            de "Wissenschaftliche Bibliotheken dürfen in Deutschland nur 5 % erhalten.";
         as_in_country(rule): en "If empty, as in your country: {rule}.", de "Ohne Angabe wie in Ihrem Land: {rule}.";
         invalid_cap: en "Enter a whole number from 0 to 100.", de "Geben Sie eine ganze Zahl von 0 bis 100 ein.";
         no_cap: en "No limit", de "Keine Grenze";
