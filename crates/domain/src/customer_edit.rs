@@ -71,11 +71,24 @@ impl Order {
         self.customer_edits().filter(|edit| edit.parts.contains(&CustomerPart::Email)).max_by_key(|edit| edit.number)
     }
 
-    /// The random part of the link, once staff have corrected the e-mail address. The id alone may have reached a stranger.
+    /// The customers of the other sales, if both halves of a split network have sold the order, each with its own record. Such a
+    /// sale is a retry, or another person's purchase with the same key. An anonymous one is `None`.
+    pub fn rival_customers(&self) -> impl Iterator<Item = Option<CustomerId>> {
+        let own = self.terms.as_ref().map(|terms| terms.customer);
+        let others = self.other_sales.iter().map(|other| other.sale.terms.as_ref().map(|terms| terms.customer));
+        others.filter(move |other| *other != own)
+    }
+
+    /// Whether an email with the order's id, or with that of the order from which it was split off, went to a wrong address.
+    pub fn was_mailed_to_wrong_address(&self) -> bool {
+        self.last_email_edit().is_some() || self.split_origin().is_some_and(|origin| origin.has_link_secret)
+    }
+
+    /// The random part of the link, if the id alone may have reached a stranger.
     pub fn link_secret(&self) -> Option<CustomerId> {
-        let terms = self.terms.as_ref()?;
-        let inherited = terms.origin.is_some_and(|origin| origin.has_link_secret).then_some(terms.customer);
-        self.last_email_edit().map(|edit| edit.customer).or(inherited)
+        let original = self.terms.as_ref()?.customer;
+        let is_exposed = self.was_mailed_to_wrong_address() || self.rival_customers().next().is_some();
+        is_exposed.then(|| self.last_email_edit().map_or(original, |edit| edit.customer))
     }
 
     /// The text that opens the order: its id, followed by the [secret](Self::link_secret) if there is one.

@@ -38,8 +38,8 @@ pub struct SplitOrigin {
     /// Whether it is the first order's [`LaterOrder`].
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_from_checkout: bool,
-    /// Whether the first order had a [link secret](Order::link_secret). This one then needs its own, because its id can be worked
-    /// out from the first order's.
+    /// Whether the first order's link went to a wrong address. This one then needs a [secret](Order::link_secret) too, because its id
+    /// can be worked out from the first order's.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_link_secret: bool,
 }

@@ -20,6 +20,8 @@ pub enum Conflict<'a> {
     Event(&'a Event),
     /// The order's key has also bought this basket, which nobody will get.
     OtherBasket(&'a Sale),
+    /// A program without a session has sent the order's key twice, perhaps for two customers.
+    OtherCustomer,
     /// The same books were also sold for this many cents, which the customer may have paid.
     OtherTotal(u64),
     /// Copies of this book were cancelled at one catalog and packed at another, so they have not returned to stock.
@@ -35,6 +37,9 @@ pub fn conflicts(order: &Order) -> Vec<Conflict<'_>> {
     let mut conflicts: Vec<Conflict<'_>> = colliding_events(order).map(Conflict::Event).collect();
     if !order.other_sales.is_empty() {
         conflicts.extend(order.other_sales.iter().filter_map(|other| compare_sales(order, other)));
+        if order.buyer.as_str().is_empty() && order.rival_customers().next().is_some() {
+            conflicts.push(Conflict::OtherCustomer);
+        }
         let packed = order.lines.iter().filter(|line| is_packed_and_cancelled(order, line));
         conflicts.extend(packed.map(|line| Conflict::PackedAndCancelled(line.item)));
         conflicts.extend(shipping_conflict(order));

@@ -170,7 +170,7 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
             queued_ms: order.queued_ms(),
             is_replacement: moved().any(|line| line.is_written_off),
             is_from_checkout: false,
-            has_link_secret: order.link_secret().is_some(),
+            has_link_secret: order.was_mailed_to_wrong_address(),
         }),
         pay_by_ms: None,
         later: None,

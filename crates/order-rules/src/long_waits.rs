@@ -76,7 +76,7 @@ pub fn later_purchase(order: &Order, customer: SealedCustomer) -> Option<Purchas
         queued_ms: order.created_ms,
         is_replacement: false,
         is_from_checkout: true,
-        has_link_secret: order.link_secret().is_some(),
+        has_link_secret: order.was_mailed_to_wrong_address(),
     };
     let first = order.terms.as_deref()?;
     let terms = Terms {

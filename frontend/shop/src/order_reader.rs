@@ -10,7 +10,7 @@ pub use tier_clients::orders::{OrderLookupError, OrdersPart};
 
 use crate::books::browse::{Book, Browse};
 use crate::people::customers::Customers;
-use domain::customer::Customer;
+use domain::customer::{Customer, CustomerId};
 use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
 use domain::sale::SoldLine;
 use domain::{Buyer, OrderId, OrderNumber, Problem, ProblemKind};
@@ -32,7 +32,7 @@ pub struct OrderReader {
 /// Why a link opens no order.
 pub enum LinkError {
     Lookup(OrderLookupError),
-    /// Staff have corrected the order's e-mail address, so the visitor may be a stranger.
+    /// The order has a new link, because this one may have reached a stranger.
     Replaced(Box<Receipt>),
 }
 
@@ -58,7 +58,18 @@ impl OrderReader {
         let is_own = session.is_some_and(|session| session.buyers().any(|buyer| buyer == order.buyer));
         // Hashes compare in constant time.
         let is_current = blake3::hash(link.to_ascii_lowercase().as_bytes()) == blake3::hash(order.link().as_bytes());
-        if is_own || is_current { Ok(receipt) } else { Err(LinkError::Replaced(Box::new(receipt))) }
+        if is_own || is_current || !order.was_mailed_to_wrong_address() && self.has_one_customer(order).await {
+            Ok(receipt)
+        } else {
+            Err(LinkError::Replaced(Box::new(receipt)))
+        }
+    }
+
+    /// Whether all sales of the order were certainly for the same customer.
+    async fn has_one_customer(&self, order: &Order) -> bool {
+        let load = async |id: Option<CustomerId>| self.customers.load::<Customer>(id?).await.ok()?;
+        let own = load(order.terms.as_ref().map(|terms| terms.customer)).await;
+        join_all(order.rival_customers().map(load)).await.iter().all(|rival| own.is_some() && *rival == own)
     }
 
     /// Like [`Self::by_link`], also for a link that has been replaced.

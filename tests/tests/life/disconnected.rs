@@ -4,6 +4,7 @@ use crate::installation::Installation;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::time::Duration;
+use tests::gift_cards::send_order;
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::{Answer, Bought, Cluster, assert_has, assert_lacks_wording, seed, wait_until};
 
@@ -92,4 +93,39 @@ async fn an_order_replica_is_stopped_only_when_the_other_has_its_orders() {
     let (output, ()) = tokio::join!(bookend.run("down orderB", 0), start_the_other);
     assert_has(&output, &["waiting for its latest orders to reach orderA", "stopped"]);
     customer.wait_for_text(&format!("/orders/{order}"), &["Ann Lee"]).await;
+}
+
+#[tokio::test]
+async fn two_customers_with_one_key_in_two_halves_see_nothing_of_each_other() {
+    let service = Service::start_with_stock(Cluster::replicated().in_files(), &seed::books([(1, 100)])).await;
+    let shop = &service.shop;
+    wait_until(TASK_TIMEOUT, "catalogB has its share", async || {
+        let ready = shop.get("catalogB", "/readyz").await;
+        if ready.integer("/detail/units_held") >= 40 { Ok(()) } else { Err(ready.text) }
+    })
+    .await;
+    shop.wait_for_agreement(TASK_TIMEOUT).await;
+    let orders = async |key: &str, name: &str| {
+        let customer = json!({"name": name, "email": format!("{name}@example.org")});
+        let body = json!({"lines": [{"item": 1, "quantity": 1}], "customer": customer});
+        let order = until_status(201, async || send_order(&shop.customer(), key, &body).await).await;
+        format!("/api/v1/orders/{}", order.string("/uuid"))
+    };
+
+    tokio::join!(shop.kill("catalogB"), shop.kill("orderB"));
+    let (shared, retried) = (orders("1001", "ann").await, orders("1002", "cara").await);
+    tokio::join!(shop.kill("catalogA"), shop.kill("orderA"));
+    tokio::join!(shop.restart("catalogB"), shop.restart("orderB"));
+    orders("1001", "ben").await;
+    orders("1002", "cara").await;
+    tokio::join!(shop.restart("catalogA"), shop.restart("orderA"));
+    shop.wait_for_agreement(TASK_TIMEOUT).await;
+
+    service.desk.wait_for_text("/desk/today", &["Entered twice, counted once (2)"]).await;
+    assert_eq!(shop.customer().get(&shared).await.has_status(200).json()["customer"], Value::Null);
+    wait_until(TASK_TIMEOUT, "a retry keeps its link", async || {
+        let order = shop.customer().get(&retried).await;
+        if order.json()["customer"]["name"] == "cara" { Ok(()) } else { Err(order.to_string()) }
+    })
+    .await;
 }

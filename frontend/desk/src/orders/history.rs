@@ -66,6 +66,7 @@ impl History<'_> {
                 words.conflict(parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", "))
             }
             Conflict::OtherBasket(sale) => words.other_basket(self.describe_basket(sale)),
+            Conflict::OtherCustomer => words.other_customer().into(),
             Conflict::OtherTotal(cents) => words.other_total(texts.money(cents, &self.desk.shop.currency)),
             Conflict::PackedAndCancelled(item) => words.packed_and_cancelled(self.title(item)),
             Conflict::ShippedAndCancelled => words.shipped_and_cancelled().into(),

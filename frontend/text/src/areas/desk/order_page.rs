@@ -110,6 +110,9 @@ texts! {
             en "While part of the shop was down, this order was also placed with other books: {books}. Only the books on this page count. Ask the customer whether they want the others too, and count the stock of all these titles.",
             de "Während ein Teil des Shops ausgefallen war, wurde diese Bestellung auch mit anderen Büchern aufgegeben: {books}. Es zählen nur die Bücher auf dieser Seite. Fragen Sie nach, ob auch die anderen gewünscht sind, und zählen Sie den Bestand all dieser Titel.";
         item_number(id): en "item number {id}", de "Artikelnummer {id}";
+        other_customer:
+            en "While part of the shop was down, other software placed this order twice. Only the customer on this page has an order. Check in that software whether the second one was for someone else.",
+            de "Während ein Teil des Shops ausgefallen war, hat eine andere Software diese Bestellung zweimal aufgegeben. Bestellt hat nur die Person auf dieser Seite. Prüfen Sie in der Software, ob die zweite Bestellung für jemand anderen war.";
         other_total(amount):
             en "While part of the shop was down, this order was also confirmed with a total of {amount}. Only the total on this page counts. Check the discount, and what the customer has actually paid or had refunded, including at Stripe.",
             de "Während ein Teil des Shops ausgefallen war, wurde diese Bestellung auch mit einem Gesamtbetrag von {amount} bestätigt. Es zählt nur der Betrag auf dieser Seite. Prüfen Sie den Rabatt und was tatsächlich bezahlt oder erstattet wurde, auch bei Stripe.";
