@@ -132,8 +132,11 @@ async fn a_typed_price_stays_unless_the_law_fixes_it() {
     page.has_text(&["The list says 11.00.", "Use the list’s prices instead"]);
     answer(&service, &path, &[("answer-prices", "list-prices")]).await;
     customers_read(&service, 2, &["€11.00"]).await;
+    service.submits(&format!("{path}/undo"), &[]).await;
+    wait_for_import(&service.desk, &path, "Undone").await;
+    let (_, page) = upload(&service, &LIST, &list(13), "Imported").await;
+    page.has_text(&["“Comma” keeps your price of 8.99. The list says 13.00."]);
 
-    type_price("l").await;
     service.submits("/desk/settings", &[("country", "DE")]).await;
     upload(&service, &LIST, &list(12), "Imported").await;
     customers_read(&service, 2, &["€12.00"]).await;

@@ -2,7 +2,7 @@
 
 use super::changes::{WantedEntry, changes};
 use domain::item::Stamp;
-use domain::{ChangeKind, ItemId, ItemState};
+use domain::{ChangeKind, ItemId, ItemState, Money};
 use sql::Data;
 use std::collections::BTreeMap;
 use stock::Op;
@@ -24,12 +24,31 @@ pub(crate) fn writers(from: &dyn Data, items: &[ItemId]) -> sql::Result<BTreeMap
             volume: writer(&entries, book.volume.stamp),
             authors: writer(&entries, book.authors.stamp),
             topic: writer(&entries, book.topic.stamp),
-            price: writer(&entries, book.cost.stamp),
+            price: price_writer(&entries, book.cost.stamp),
             on_sale: writer(&entries, book.on_sale.stamp),
         };
         Ok((book.id, writers))
     };
     books.map(of_book).collect()
+}
+
+/// Undoing a list counts as a change by that list. So a price that a list has replaced and put back keeps its earlier writer.
+fn price_writer(entries: &[WantedEntry], stamp: Stamp) -> Writer {
+    let price = |entry: &WantedEntry| match &entry.op {
+        Op::Set { hlc, fields, .. } => Some((Stamp(*hlc, entry.place.actor), fields.cost?)),
+        _ => None,
+    };
+    let prices: BTreeMap<Stamp, Money> = entries.iter().filter_map(price).collect();
+    let latest_first: Vec<(&Stamp, &Money)> = prices.range(..=stamp).rev().take(3).collect();
+    let is_by_list = |stamp: &Stamp| matches!(writer(entries, *stamp), Writer::List(_));
+    match latest_first[..] {
+        [(restored, price), (replaced, _), (earlier, earlier_price)]
+            if price == earlier_price && is_by_list(restored) && is_by_list(replaced) =>
+        {
+            price_writer(entries, *earlier)
+        }
+        _ => writer(entries, stamp),
+    }
 }
 
 fn writer(entries: &[WantedEntry], stamp: Stamp) -> Writer {
