@@ -1,6 +1,7 @@
 //! Keeps the backup from before an update encrypted until a rollback needs it. The earlier program writes and reads only plain ones.
 
 use crate::back_up::saved_keys;
+use crate::out::say;
 use crate::programs::KeptProgram;
 use crate::restore;
 use crate::shop::{Shop, failed, failed_at};
@@ -20,7 +21,9 @@ pub(super) fn encrypt(shop: &Shop, kept: &KeptProgram) -> Result<(), Fatal> {
     }
     replace(&plain, &plain.with_added_extension("age"), |output| {
         rollback_file::encrypt(&plain, output, &keys, &secret).map_err(failed_at(&plain))
-    })
+    })?;
+    say("The backup has been encrypted, and its name now ends in .age.");
+    Ok(())
 }
 
 /// Checks the backup, and returns its header.
