@@ -44,8 +44,8 @@ impl GiftCard {
         post(shop, &format!("/gift-cards/{}/payments", self.id), key, &json!({"amount_cents": cents})).await
     }
 
-    /// Like [`Self::spend`], for a till that never uses a refused key again.
-    pub async fn spend_once(&self, shop: &Cluster, key: &str, cents: u64) -> Answer {
+    /// Like [`Self::spend`], for a till that follows the manual of release 0.7.
+    pub async fn spend_with_final_refusal(&self, shop: &Cluster, key: &str, cents: u64) -> Answer {
         let body = json!({"amount_cents": cents, "final_refusal": true});
         post(shop, &format!("/gift-cards/{}/payments", self.id), key, &body).await
     }

@@ -21,7 +21,7 @@ pub mod history;
 use crate::gift_card::CodeEnding;
 use crate::{DAY_MS, NotValid, OperatorName, OrderId, OrderNumber, Problem, ProblemKind, range};
 use serde::{Deserialize, Serialize};
-use std::{fmt, num::NonZeroU16, str::FromStr};
+use std::{fmt, str::FromStr};
 use uuid::Uuid;
 
 /// How long an expired card can be used again after a refund to it, in milliseconds: 30 days.
@@ -182,8 +182,7 @@ pub enum BalanceChange {
         total: u64,
         purpose: Purpose,
     },
-    /// Records that a draw was refused, so that a repetition that is still on its way takes nothing. At the counter,
-    /// [`BalanceRefusal::TooSoon`] starts a pause instead.
+    /// Records that a draw was refused, so that a repetition that is still on its way takes nothing.
     Refuse {
         draw: DrawId,
         reason: BalanceRefusal,
@@ -247,10 +246,6 @@ pub struct DrawTotals {
     pub returned: u64,
     /// Why the draw was refused. Of several reasons, this is the one that allows the least.
     pub refusal: Option<BalanceRefusal>,
-    /// The time of the latest refusal, in Unix milliseconds.
-    pub refused_ms: u64,
-    /// When its latest pause began, in Unix milliseconds: see [`BalanceRefusal::TooSoon`].
-    pub paused_ms: u64,
 }
 
 impl DrawTotals {
@@ -265,12 +260,8 @@ impl DrawTotals {
         match entry.change {
             BalanceChange::Take { total, .. } => Self { taken: self.taken.max(total), ..self },
             BalanceChange::Return { total, .. } => Self { returned: self.returned.max(total), ..self },
-            BalanceChange::Refuse { reason: BalanceRefusal::TooSoon(_), .. } => {
-                Self { paused_ms: self.paused_ms.max(entry.at_ms), ..self }
-            }
             BalanceChange::Refuse { reason, .. } => {
-                let refusal = Some(self.refusal.map_or(reason, |earlier| earlier.min(reason)));
-                Self { refusal, refused_ms: self.refused_ms.max(entry.at_ms), ..self }
+                Self { refusal: Some(self.refusal.map_or(reason, |earlier| earlier.min(reason))), ..self }
             }
             BalanceChange::Open(_)
             | BalanceChange::Block
@@ -363,15 +354,11 @@ pub struct BalanceRequest {
     /// The order whose cancellation is the reason. The request fails while a second sale of that order could still be shipped.
     #[serde(default)]
     pub cancelled_order: Option<OrderId>,
-    /// Only for a till that may use a refused key again: the payment's [`DrawTotals::paused_ms`], as it was when the till's request
-    /// reached the frontend.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub known_pause_ms: Option<u64>,
 }
 
 impl BalanceRequest {
     pub const fn new(changes: Vec<(BalanceId, BalanceChange)>, by: OperatorName) -> Self {
-        Self { changes, by, cancelled_order: None, known_pause_ms: None }
+        Self { changes, by, cancelled_order: None }
     }
 }
 
@@ -406,9 +393,12 @@ pub enum BalanceRefusal {
     /// The change is written, but two catalogs have given the same money away.
     #[error("This gift card is overdrawn")]
     Overdrawn,
-    /// The card could pay now, but this may be an attempt that the till has given up. The number is the seconds to wait.
-    #[error("This payment was refused before, but the card can pay now. Send it again in {0} s")]
+    /// Only release 0.7 wrote this, and only after another refusal of the same payment.
+    #[error("This payment was refused before")]
     TooSoon(u16),
+    /// The card could pay now, but this may be an attempt that the till has given up.
+    #[error("This payment was refused before. Use a new key to try again")]
+    RefusedBefore,
     #[error("Another request with this key has taken the payment. Send this one again")]
     Overtaken,
 }
@@ -419,17 +409,14 @@ impl From<BalanceRefusal> for Problem {
         match refusal {
             BalanceRefusal::OtherAmount => Self::definite(422, ProblemKind::KeyReused, detail).at("Idempotency-Key"),
             BalanceRefusal::UsedUp => Self::definite(409, ProblemKind::CodeRefused, detail).at("discount_code"),
-            // Not definite: another attempt may be on its way, so the till has to go on until it is accepted or refused.
-            BalanceRefusal::TooSoon(seconds) => Self {
-                after_s: NonZeroU16::new(seconds),
-                ..Self::uncertain(503, ProblemKind::BalancesUnavailable, detail)
-            },
             BalanceRefusal::Overtaken => Self::uncertain(503, ProblemKind::BalancesUnavailable, detail),
             BalanceRefusal::Unknown
             | BalanceRefusal::Blocked
             | BalanceRefusal::Expired
             | BalanceRefusal::Short(_)
             | BalanceRefusal::Returned
+            | BalanceRefusal::TooSoon(_)
+            | BalanceRefusal::RefusedBefore
             | BalanceRefusal::Overdrawn => Self::definite(409, ProblemKind::GiftCardRefused, detail),
         }
     }

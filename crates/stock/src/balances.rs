@@ -17,7 +17,6 @@ use counter::Payment;
 use domain::balance::BlockReason;
 use domain::balance::{Balance, BalanceChange, BalanceEntry, BalanceId, BalanceRefusal, DrawId, DrawTotals, Purpose};
 use domain::fulfilment::reached;
-use domain::range::LAST_MS;
 use domain::sale::SaleRef;
 use domain::{Fulfilment, FulfilmentStep, OperatorName};
 use journal::ActorId;
@@ -61,26 +60,18 @@ impl Balances {
         &self,
         id: BalanceId,
         change: BalanceChange,
-        known_pause_ms: Option<u64>,
         by: &OperatorName,
         now_ms: u64,
     ) -> Result<Option<BalanceEntry>, BalanceRefusal> {
         let balance = self.balance(id);
         let totals = self.totals(id, change);
-        let entry = |change| {
-            let at_ms = match change {
-                // Refusals and pauses keep their sequence, whatever the clocks say.
-                BalanceChange::Refuse { .. } => now_ms.max(totals.refused_ms.max(totals.paused_ms) + 1).min(LAST_MS),
-                _ => now_ms,
-            };
-            BalanceEntry { balance: id, change, revision: 0, at_ms, by: by.clone() }
-        };
+        let entry = |change| BalanceEntry { balance: id, change, revision: 0, at_ms: now_ms, by: by.clone() };
         let mut revision = 0;
         let is_new = match change {
             // A card keeps its first value, so an import that is repeated after some spending refills nothing.
             BalanceChange::Open(_) => balance.card().is_none(),
             BalanceChange::Take { draw, total, purpose: Purpose::Counter, .. } => {
-                return Ok(Payment { balance, draw, totals, total }.decide(known_pause_ms, now_ms)?.map(entry));
+                return Ok(Payment { balance, draw, totals, total }.decide(now_ms)?.map(entry));
             }
             // `confirm` reports the refusal, once every catalog has stored it.
             BalanceChange::Take { .. } if totals.refusal.is_some() => false,

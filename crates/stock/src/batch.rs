@@ -328,7 +328,7 @@ impl Batch {
     ) -> Vec<Result<Option<BalanceChange>, BalanceRefusal>> {
         let decide = |&(id, change): &(BalanceId, BalanceChange)| {
             let now_ms = self.now_ms.min(LAST_MS);
-            let entry = self.shelf.balances.decide(id, change, request.known_pause_ms, &request.by, now_ms)?;
+            let entry = self.shelf.balances.decide(id, change, &request.by, now_ms)?;
             let written = entry.as_ref().map(|entry| entry.change);
             if let Some(entry) = entry {
                 self.write(entry_writer, Op::Balance(entry));

@@ -116,10 +116,10 @@ pub(crate) struct GiftCardPayment {
     #[serde(deserialize_with = "whole")]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     amount_cents: u32,
-    /// `true` if your till never tries a refused payment again under the same key. Send it with every request of that key. However
-    /// long one of them is held up, it then takes nothing after a refusal.
-    #[serde(default)]
-    final_refusal: bool,
+    /// Has no effect, because every refusal is final. Tills that follow the manual of release 0.7 send it.
+    #[serde(default, rename = "final_refusal")]
+    #[schema(ignore)]
+    _final_refusal: bool,
 }
 
 /// Money that goes back to a gift card.
@@ -217,21 +217,12 @@ async fn spend(
 ) -> ApiResult {
     let (cents, key) = (cents(&shop, "amount_cents", payment.amount_cents)?, key(&request, &by)?);
     let card = load(&shop, &id).await?;
-    let draw = if payment.final_refusal {
-        shop.gift_cards.take(card.id, cents, Purpose::Counter, &key, &by).await
-    } else {
-        shop.gift_cards.take_or_retry(&card, cents, &key, &by).await
-    };
-    let draw = draw.map_err(|error| payment_problem(error, payment.final_refusal))?;
+    let draw = shop.gift_cards.take(card.id, cents, Purpose::Counter, &key, &by).await.map_err(payment_problem)?;
     Ok(respond(&DeskGiftCard { payment: Some(draw.0.to_string()), ..changed(&shop, card.id).await? }, false))
 }
 
-fn payment_problem(error: CounterError, is_refusal_final: bool) -> Problem {
+fn payment_problem(error: CounterError) -> Problem {
     match error {
-        CounterError::Refused(BalanceRefusal::TooSoon(_)) if is_refusal_final => {
-            let detail = "This payment was refused before. Use a new key to try again.";
-            Problem::definite(409, ProblemKind::GiftCardRefused, detail)
-        }
         // The money is taken, and another attempt with this key may have been accepted.
         CounterError::Refused(BalanceRefusal::Overdrawn) => {
             let detail = "This gift card is overdrawn. At the desk, refund its payments that weren't accepted. Then send this request again.";
@@ -308,16 +299,12 @@ fn describe_check() -> Described {
 
 fn describe_spend() -> Described {
     let description = "Takes the whole amount or nothing, once for each key. After a timeout or a 503, repeat the request until \
-        it is accepted or refused, because an earlier attempt may have taken the money. New tills should send `final_refusal`, and use a \
-        new key to try a refused payment again, as after the card was unblocked. Without it, the old key works too, but gets a 503 with \
-        `after_s` for a minute first. The shop takes a later request as the sign that your till still waits.";
+        it is accepted or refused, because an earlier attempt may have taken the money. A refused key stays refused, so use a \
+        new key to try again, as after the card was unblocked.";
     let card = DeskGiftCard { balance_cents: 1625, payment: Some(EXAMPLE_ID.to_string()), ..example() };
     describe_change("deskSpendGiftCard", "Take a payment from a gift card", description, &card)
         .takes([required_key("The number of the receipt.", "receipt-816")])
-        .takes_body(json_body_of::<GiftCardPayment>(
-            &json!({"amount_cents": 875, "final_refusal": true}),
-            "The payment.",
-        ))
+        .takes_body(json_body_of::<GiftCardPayment>(&json!({"amount_cents": 875}), "The payment."))
         .refuses(&[(409, ProblemKind::GiftCardRefused, "This gift card has only 500 cents left.")])
 }
 
@@ -345,12 +332,11 @@ mod tests {
 
     #[test]
     fn a_till_is_told_that_nothing_was_taken_only_if_that_is_certain() {
-        use BalanceRefusal::{Blocked, Overdrawn, TooSoon};
-        let answers = |is_refusal_final| {
-            let answer = |refusal: BalanceRefusal| payment_problem(refusal.into(), is_refusal_final);
-            [Blocked, Overdrawn, TooSoon(60)].map(answer).map(|problem| (problem.status, problem.definite))
-        };
-        assert_eq!(answers(false), [(409, true), (503, false), (503, false)]);
-        assert_eq!(answers(true), [(409, true), (503, false), (409, true)]);
+        use BalanceRefusal::{Blocked, Overdrawn, RefusedBefore};
+        let problems = [Blocked, Overdrawn, RefusedBefore].map(|refusal| payment_problem(refusal.into()));
+        assert_eq!(
+            problems.map(|problem| (problem.status, problem.definite)),
+            [(409, true), (503, false), (409, true)]
+        );
     }
 }

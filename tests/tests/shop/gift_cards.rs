@@ -8,7 +8,7 @@ use tests::discounts::{FREE_PRICES, save_code};
 use tests::gift_cards::{GiftCard, order, order_body, send_order};
 use tests::service::{Service, TASK_TIMEOUT, files_with, until_status};
 use tests::trade::PlacedOrder;
-use tests::{Answer, Builder, Cluster, ShiftedClock, wait_until};
+use tests::{Answer, Builder, Cluster, wait_until};
 
 const STOCK: &str = "id,title,topic,price,units\n1,Emma,novels,20.00,500\n";
 const CHECKOUTS: usize = 32;
@@ -101,27 +101,6 @@ async fn cards_wait_for_every_catalog_and_survive_a_lost_disk() {
         assert!(!shop.log_of("frontend").contains(&code) && !shop.log_of("catalogB").contains(&code));
         assert!(!service.report("gift-cards.csv", 0).await.concat().contains(&code));
     }
-}
-
-#[tokio::test]
-async fn a_refused_key_pays_after_a_pause_unless_its_refusal_is_final() {
-    let clock = ShiftedClock::new(0).expect("a C compiler");
-    let service = Service::start_with_stock(Cluster::builder().clock(&clock), STOCK).await;
-    let shop = &service.shop;
-    let card = GiftCard::issue(shop, 1000).await;
-    let payment = card.spend(shop, "first", 900).await.string("/payment");
-    card.spend(shop, "reused", 300).await.is_problem(409, "gift-card-refused");
-    card.spend_once(shop, "final", 400).await.is_problem(409, "gift-card-refused");
-    card.refund(shop, &payment, 900).await.has_status(200);
-
-    clock.set(3600);
-    assert_eq!(card.spend(shop, "reused", 300).await.is_problem(503, "balances-unavailable").integer("/after_s"), 60);
-    card.spend_once(shop, "final", 400).await.is_problem(409, "gift-card-refused");
-    card.wait_for_balance(shop, 1000).await;
-
-    clock.set(3660);
-    card.spend_once(shop, "final", 400).await.is_problem(409, "gift-card-refused");
-    assert_eq!(card.spend(shop, "reused", 300).await.integer("/balance_cents"), 700);
 }
 
 #[tokio::test]

@@ -168,7 +168,7 @@ impl CardHolders {
     async fn use_till(&self, url: &str, request: TillRequest) {
         let answer = match &request {
             TillRequest::Payment { card, key, cents } => {
-                let body = json!({"amount_cents": cents, "final_refusal": cents % 4 == 0});
+                let body = json!({"amount_cents": cents});
                 self.post(url, &format!("/{card}/payments"), key, &body).await
             }
             TillRequest::Refund { card, payment, cents } => {

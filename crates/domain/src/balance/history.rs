@@ -60,7 +60,7 @@ impl CardHistory {
         movements
     }
 
-    pub fn totals(&self, draw: DrawId) -> DrawTotals {
+    fn totals(&self, draw: DrawId) -> DrawTotals {
         let own = self.entries.iter().filter(|entry| entry.change.draw() == Some(draw));
         own.fold(DrawTotals::default(), DrawTotals::after)
     }

@@ -2,7 +2,7 @@
 
 use domain::OperatorName;
 use domain::balance::{BalanceChange, BalanceId, BalanceRefusal, BlockReason, Card, CardOrigin};
-use domain::balance::{DrawId, Purpose};
+use domain::balance::{BalanceEntry, DrawId, Purpose};
 use domain::gift_card::CardCode;
 use stock::Balances;
 use uuid::Uuid;
@@ -29,11 +29,7 @@ impl Counter {
     }
 
     fn change(&mut self, change: BalanceChange) -> Answer {
-        self.request(change, None)
-    }
-
-    fn request(&mut self, change: BalanceChange, known_pause_ms: Option<u64>) -> Answer {
-        let entry = self.balances.decide(CARD, change, known_pause_ms, &OperatorName::default(), self.now_ms)?;
+        let entry = self.balances.decide(CARD, change, &OperatorName::default(), self.now_ms)?;
         if let Some(entry) = &entry {
             self.balances.apply(entry);
         }
@@ -41,13 +37,14 @@ impl Counter {
         self.balances.confirm(CARD, change, written, self.now_ms).map(|balance| balance.remaining_cents())
     }
 
-    /// What a frontend adds to a till's request that arrives now.
-    fn pause(&self, receipt: u128) -> u64 {
-        self.balances.draws.get(&(CARD, draw(receipt))).map_or(0, |totals| totals.paused_ms)
+    /// Applies a change that another catalog has written.
+    fn apply(&mut self, change: BalanceChange) {
+        let by = OperatorName::default();
+        self.balances.apply(&BalanceEntry { balance: CARD, change, revision: 0, at_ms: self.now_ms, by });
     }
 
     fn pay(&mut self, receipt: u128, total: u64) -> Answer {
-        self.request(payment(receipt, total), Some(self.pause(receipt)))
+        self.change(payment(receipt, total))
     }
 
     /// Has a payment refused, and then makes it possible.
@@ -72,80 +69,44 @@ const fn payment(receipt: u128, total: u64) -> BalanceChange {
 }
 
 #[test]
-fn a_refused_payment_needs_a_till_that_comes_back_after_a_minute() {
+fn a_refused_payment_stays_refused() {
     let mut counter = Counter::new();
     counter.refuse_while_blocked(1);
-    assert_eq!(counter.pay(2, 100), Ok(900), "other receipts don't wait");
-
-    counter.now_ms += domain::DAY_MS;
-    assert_eq!(counter.pay(1, 400), Err(BalanceRefusal::TooSoon(60)));
-    counter.now_ms += 59_999;
-    assert_eq!(counter.pay(1, 400), Err(BalanceRefusal::TooSoon(1)));
-    counter.now_ms += 1;
-    assert_eq!([counter.pay(1, 400), counter.pay(1, 400)], [Ok(500); 2]);
-}
-
-#[test]
-fn a_request_that_reached_the_shop_before_the_pause_never_takes_a_refused_payment() {
-    let mut counter = Counter::new();
-    counter.refuse_while_blocked(1);
-    assert!(counter.pay(1, 400).is_err());
-    let earlier_pause = counter.pause(1);
-    counter.refuse_while_blocked(1);
-
-    for known_pause_ms in [None, Some(0), Some(earlier_pause), None] {
+    for _ in 0..3 {
+        assert_eq!(counter.pay(1, 400), Err(BalanceRefusal::RefusedBefore));
         counter.now_ms += domain::DAY_MS;
-        assert!(matches!(counter.request(payment(1, 400), known_pause_ms), Err(BalanceRefusal::TooSoon(_))));
     }
-    assert_eq!(counter.pay(1, 400), Err(BalanceRefusal::TooSoon(60)), "each final refusal starts the pause again");
-    counter.now_ms += 60_000;
-    assert_eq!(counter.pay(1, 400), Ok(600));
+    assert_eq!(counter.pay(2, 400), Ok(600));
 }
 
 #[test]
-fn a_final_refusal_stops_smaller_amounts_too() {
-    let mut counter = Counter::new();
-    assert_eq!(counter.change(payment(1, 1200)), Err(BalanceRefusal::Short(1000)));
-    assert!(matches!(counter.change(payment(1, 800)), Err(BalanceRefusal::TooSoon(_))));
-    assert_eq!(counter.pay(1, 800), Ok(200), "a till that reuses keys does not wait");
-}
-
-#[test]
-fn a_refusal_ends_the_pause_although_the_clock_has_gone_back() {
-    let mut counter = Counter::new();
-    counter.refuse_while_blocked(1);
-    assert!(counter.pay(1, 400).is_err());
-    counter.now_ms -= 5_000;
-    counter.refuse_while_blocked(1);
-    counter.now_ms += domain::DAY_MS;
-    assert_eq!(counter.pay(1, 400), Err(BalanceRefusal::TooSoon(60)));
-}
-
-#[test]
-fn a_till_is_told_the_current_reason_and_no_amount_that_it_was_refused_passes_at_once() {
+fn a_till_is_told_the_current_reason_and_no_smaller_amount_passes() {
     let mut counter = Counter::new();
     assert_eq!(counter.pay(1, 900), Ok(100));
     assert_eq!(counter.pay(2, 300), Err(BalanceRefusal::Short(100)));
     counter.refund(1, 500);
     assert_eq!(counter.pay(2, 750), Err(BalanceRefusal::Short(600)));
-    counter.now_ms += 10;
-    assert_eq!(counter.pay(2, 300), Err(BalanceRefusal::TooSoon(60)));
-
-    counter.change(BalanceChange::BlockFor(BlockReason::Lost)).expect("the card takes it");
-    assert_eq!(counter.pay(2, 100), Err(BalanceRefusal::Blocked));
-    counter.change(BalanceChange::Unblock).expect("the card takes it");
-    counter.now_ms += 10;
-    assert_eq!(counter.pay(2, 100), Err(BalanceRefusal::TooSoon(60)));
-    assert_eq!(counter.pay(2, 750), Err(BalanceRefusal::Short(600)));
+    assert_eq!(counter.pay(2, 100), Err(BalanceRefusal::RefusedBefore));
 }
 
 #[test]
-fn a_slow_refusal_does_not_confirm_the_payment_of_a_later_attempt() {
+fn a_pause_of_release_0_7_is_read_and_its_payment_can_be_repeated() {
     let mut counter = Counter::new();
     counter.refuse_while_blocked(1);
-    assert!(counter.pay(1, 400).is_err());
-    counter.now_ms += domain::DAY_MS;
+    let stored = format!(r#"{{"refuse":{{"draw":"{}","reason":{{"too-soon":60}}}}}}"#, draw(1).0);
+    let pause: BalanceChange = serde_json::from_str(&stored).expect("a change");
+    assert_eq!(serde_json::to_string(&pause).expect("JSON"), stored);
+    counter.apply(pause);
+    assert_eq!(counter.pay(1, 400), Err(BalanceRefusal::RefusedBefore));
+    counter.apply(payment(1, 400));
     assert_eq!(counter.pay(1, 400), Ok(600));
+}
+
+#[test]
+fn a_slow_refusal_does_not_confirm_the_payment_of_another_catalog() {
+    let mut counter = Counter::new();
+    counter.refuse_while_blocked(1);
+    counter.apply(payment(1, 400));
 
     let refusal = BalanceChange::Refuse { draw: draw(1), reason: BalanceRefusal::Blocked };
     let answer = counter.balances.confirm(CARD, payment(1, 400), Some(refusal), counter.now_ms);

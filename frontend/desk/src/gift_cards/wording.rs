@@ -91,7 +91,10 @@ impl FormRefusal {
             CounterError::Refused(BalanceRefusal::Expired) => words.has_expired().into(),
             CounterError::Refused(BalanceRefusal::Short(cents)) => words.short(desk.money(cents)),
             CounterError::Refused(
-                BalanceRefusal::Returned | BalanceRefusal::OtherAmount | BalanceRefusal::TooSoon(_),
+                BalanceRefusal::Returned
+                | BalanceRefusal::OtherAmount
+                | BalanceRefusal::TooSoon(_)
+                | BalanceRefusal::RefusedBefore,
             ) => words.old_form().into(),
             CounterError::Refused(BalanceRefusal::Overdrawn | BalanceRefusal::UsedUp) => words.is_overdrawn().into(),
         };

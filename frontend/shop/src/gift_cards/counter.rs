@@ -194,21 +194,6 @@ impl GiftCards {
         self.change_card(id, take, by).await.map(|_| draw)
     }
 
-    /// Takes a payment for a till that may use a refused key again. `card` must have been read when the till's request arrived.
-    pub async fn take_or_retry(
-        &self,
-        card: &CardHistory,
-        cents: u64,
-        key: &IdempotencyKey,
-        by: &OperatorName,
-    ) -> Result<DrawId, CounterError> {
-        let draw = self.keys.counter_draw(by, key);
-        let take = BalanceChange::Take { draw, total: cents, purpose: Purpose::Counter, max_uses: None };
-        let request = BalanceRequest::new(vec![(card.id, take)], by.clone());
-        self.change(&BalanceRequest { known_pause_ms: Some(card.totals(draw).paused_ms), ..request }).await??;
-        Ok(draw)
-    }
-
     /// Refunds a payment at the counter. `total_cents` includes its earlier refunds. An order refunds its payments by itself.
     pub async fn refund(
         &self,

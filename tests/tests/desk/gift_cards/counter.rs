@@ -100,19 +100,16 @@ async fn a_refused_payment_takes_nothing_when_its_request_arrives_again_after_a_
     card.refund(shop, &payment, 700).await.has_status(200);
     card.wait_for_balance(shop, 800).await;
 
-    for cents in [750, 300] {
-        let answer = card.spend(shop, "till-2", cents).await;
-        answer.is_problem(503, "balances-unavailable");
-        assert!((1..=60).contains(&answer.integer("/after_s")), "{answer}");
+    for cents in [750, 300, 100] {
+        card.spend(shop, "till-2", cents).await.is_problem(409, "gift-card-refused").has_text(&["Use a new key"]);
     }
-    // The till can still take what it was told is left.
-    card.spend(shop, "till-2", 100).await.has_status(200);
-    card.spend(shop, "till-2", 300).await.is_problem(422, "other-use");
+    card.spend_with_final_refusal(shop, "till-2", 100).await.is_problem(409, "gift-card-refused");
+    card.spend_with_final_refusal(shop, "till-2-again", 100).await.has_status(200);
 
     service.submits(&card.desk(), &[("what", "block")]).await;
     card.spend(shop, "till-4", 50).await.has_text(&["is blocked"]);
     service.submits(&card.desk(), &[("what", "unblock")]).await;
-    card.spend(shop, "till-4", 50).await.is_problem(503, "balances-unavailable");
+    card.spend(shop, "till-4", 50).await.is_problem(409, "gift-card-refused");
     card.wait_for_balance(shop, 700).await;
     service.desk.opens(&card.desk()).await.has_status(200);
     assert_eq!(reported_amounts(service).await, ["0.00 10.00 0.00 7.00 10.00 0.00 7.00"]);

@@ -161,7 +161,7 @@ impl Model {
         let balances = view.shelf.balances();
         let change =
             if self.scenario.omits(Rule::RunningTotal) { request.incremental_change(balances) } else { request.change };
-        let entry = balances.decide(BALANCE, change, None, &OperatorName::default(), NOW_MS)?;
+        let entry = balances.decide(BALANCE, change, &OperatorName::default(), NOW_MS)?;
         world.catalogs[catalog] |= self.views.table.set(entry.map(|entry| Fact::Change(entry.change)));
         Ok(())
     }
