@@ -52,6 +52,13 @@ impl OrderLine {
         Self::all(shop, texts, order).await.into_iter().filter(|line| !line.is_cancelled).collect()
     }
 
+    /// Like [`Self::open`], with remarks that name no amount.
+    pub async fn for_slip(shop: &Shop, texts: Texts, order: &Order) -> Vec<Self> {
+        let lines = Self::all(shop, texts, order).await.into_iter().zip(order.lines.iter());
+        let open = lines.filter(|(line, _)| !line.is_cancelled);
+        open.map(|(line, sold)| Self { remark: copy_remarks(texts, order, sold).join(", "), ..line }).collect()
+    }
+
     /// Returns `2 × Emma`.
     pub fn counted(&self) -> String {
         format!("{} × {}", self.quantity, self.title)
@@ -60,6 +67,20 @@ impl OrderLine {
 
 /// Returns the regular price of a line, and what has become of its copies.
 fn remark(texts: Texts, currency: &str, order: &Order, line: &SoldLine) -> String {
+    let open = order.open_units(line.item);
+    let discount =
+        order.payable().lines.iter().find(|open| open.item == line.item).map(|open| order.line_credit_cents(open));
+    let credited = discount
+        .filter(|cents| *cents > 0)
+        .map(|cents| texts.corrections().line_credited(texts.money(cents, currency)));
+    let regular = line.regular.filter(|_| open > 0).map(|regular| {
+        let price = texts.money(regular.price().cents().into(), currency);
+        if open == 1 { texts.discounts().reduced_from(price) } else { texts.discounts().each_reduced_from(price) }
+    });
+    regular.into_iter().chain(copy_remarks(texts, order, line)).chain(credited).collect::<Vec<String>>().join(", ")
+}
+
+fn copy_remarks(texts: Texts, order: &Order, line: &SoldLine) -> Vec<String> {
     let open = order.open_units(line.item);
     let removed =
         order.completed_removals().filter(|(one, _)| one.item == line.item).map(|(one, _)| one.copies.units());
@@ -86,18 +107,5 @@ fn remark(texts: Texts, currency: &str, order: &Order, line: &SoldLine) -> Strin
         .iter()
         .find(|one| one.item == line.item)
         .map(|one| texts.waiting().copies_follow(one.copies.units()));
-    let discount =
-        order.payable().lines.iter().find(|open| open.item == line.item).map(|open| order.line_credit_cents(open));
-    let credited = discount
-        .filter(|cents| *cents > 0)
-        .map(|cents| texts.corrections().line_credited(texts.money(cents, currency)));
-    let regular = line.regular.filter(|_| open > 0).map(|regular| {
-        let price = texts.money(regular.price().cents().into(), currency);
-        if open == 1 { texts.discounts().reduced_from(price) } else { texts.discounts().each_reduced_from(price) }
-    });
-    [regular, cancelled, unobtainable, moved, withdrawn, returned, credited]
-        .into_iter()
-        .flatten()
-        .collect::<Vec<String>>()
-        .join(", ")
+    [cancelled, unobtainable, moved, withdrawn, returned].into_iter().flatten().collect()
 }

@@ -74,7 +74,7 @@ impl Parcel {
             has_test_money(&order).then(|| desk.texts.desk_online().test_warning())
         };
         let destination = customer.as_ref().and_then(|customer| Some(customer.address.as_ref()?.country));
-        let mut lines = OrderLine::open(&desk.shop, texts, &order).await;
+        let mut lines = OrderLine::for_slip(&desk.shop, texts, &order).await;
         if order.fulfilment() != Fulfilment::Shipped {
             for line in &mut lines {
                 line.quantity = order.wanted_units(line.item);

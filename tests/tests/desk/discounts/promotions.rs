@@ -157,3 +157,16 @@ async fn a_running_sale_obeys_fixed_prices() {
     service.submits("/desk/settings", &[("fixed_prices", "100")]).await;
     costs(2, 500).await;
 }
+
+#[tokio::test]
+async fn a_packing_slip_has_no_price() {
+    let service = start(&[FREE_PRICES]).await;
+    put_on_sale(&service, &[("books", "1"), ("percent", "25")]).await;
+    let order = PlacedOrder::place(&service, &[(1, 2)], Some(tests::trade::address("10115", "DE"))).await;
+    for path in [format!("{}/slip", order.desk), format!("/desk/orders/slips?orders={}", order.short_number())] {
+        let page = service.desk.opens(&path).await;
+        let slip = tests::between(&page.text, "class=\"packing-slip\"", "</article>");
+        tests::assert_has(slip, &["Emma"]);
+        assert_lacks(slip, &["€"]);
+    }
+}
