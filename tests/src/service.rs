@@ -17,6 +17,7 @@ pub const STOCK: &str =
     "id,isbn,title,topic,price,units\n1,9780306406157,Emma,novels,10.70,20\n2,,Kim & Co,novels,10.70,20\n";
 
 /// The shop. Books 1 and 2 cost 10.70 each, with 20 copies; VAT is 7 %; a delivery to Germany costs 3.90.
+/// Every customer can pay by invoice.
 pub struct Service {
     pub shop: Cluster,
     /// A browser that is signed in at the desk.
@@ -54,6 +55,7 @@ impl Service {
             ("vat", "DE 7"),
             ("tax_number", "DE000000000"),
             ("bank", "Pay to account 12345."),
+            ("invoice_for", "everyone"),
             ("terms", "# Prices\nThey include VAT."),
             ("mails", "# ready en\nCome by before six."),
             ("url", &shop.url("frontend")),

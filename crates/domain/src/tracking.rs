@@ -3,7 +3,7 @@
 use crate::Problem;
 use crate::characters::is_invisible;
 use crate::code::{has_check_digit, is_digits, without_symbology};
-use crate::customer::Country;
+use crate::customer::{Country, Customer, PersonalText};
 use crate::event::EventKind;
 use crate::order::Order;
 use serde::{Deserialize, Serialize};
@@ -166,6 +166,24 @@ impl Tracking {
     #[must_use]
     pub fn without_link(self) -> Option<Self> {
         (!self.number.is_empty()).then_some(Self { link: String::new(), ..self })
+    }
+
+    /// Whether the pasted link has the customer's postal code or family name. Journals can't be erased, so they must not get it.
+    pub fn link_reveals(&self, customer: &Customer) -> bool {
+        let link = self.link.to_lowercase().replace("%20", " ");
+        let after_host =
+            link.trim_start_matches("https://").trim_start_matches(|letter| !matches!(letter, '/' | '?' | '#'));
+        let words: Vec<&str> = after_host.split(|letter: char| !letter.is_alphanumeric()).collect();
+        let postal_code = customer.address.as_ref().and_then(|address| address.postal_code.as_ref());
+        let names = std::iter::once(&customer.name).chain(&customer.delivery_name);
+        let family_names = names.filter_map(|name| name.as_str().split_whitespace().next_back());
+        let mut details = family_names.chain(postal_code.map(PersonalText::as_str));
+        details.any(|detail| {
+            let detail = detail.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "");
+            // A postal code or a name may have two parts.
+            detail.len() > 2
+                && (words.contains(&detail.as_str()) || words.windows(2).any(|pair| pair.concat() == detail))
+        })
     }
 
     fn national_page(&self, country: Country) -> Option<&'static str> {

@@ -8,7 +8,7 @@ use domain::order::Order;
 /// What staff may edit now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CustomerEditScope {
-    /// The books have not left.
+    /// The books have not left, or the invoice waits for the data.
     Everything,
     /// The order is shipped or cancelled. Its link and its later mails still have to reach the right person.
     Email,
@@ -19,6 +19,9 @@ pub enum CustomerEditScope {
 impl CustomerEditScope {
     /// Returns the scope for an order as it is now.
     pub fn from_order(order: &Order) -> Self {
+        if order.awaits_invoice_recipient() {
+            return Self::Everything;
+        }
         if order.terms.is_none() || order.has_event(&EventKind::Erased) {
             return Self::Nothing;
         }

@@ -200,12 +200,18 @@ fn open_refund(order: &Order) -> Option<(&Charge, u64)> {
 }
 
 /// Whether the provider has taken money, and the shop holds more or less than the order is worth, or can't tell. An open order
-/// is uneven too if the payment for one of its gift cards has gone back.
-pub fn is_uneven(order: &Order) -> bool {
+/// is unsettled too if the payment for one of its gift cards has gone back.
+pub fn is_unsettled(order: &Order) -> bool {
     let is_open = || order.refund_due_cents() > 0 || order.payment_due_cents() > 0 || review::awaits_result(order);
     !order.charges().is_empty() && (is_open() || !order.fulfilment().next().is_empty() && is_in_doubt(order))
         || !order.fulfilment().next().is_empty() && balances::unpaid_card_cents(order) > 0
         || lost_session(order).is_some()
+}
+
+/// Whether the order is unsettled, or money has gone back that its invoice still includes. A bought gift card has no invoice, and
+/// is blocked instead.
+pub fn is_uneven(order: &Order) -> bool {
+    is_unsettled(order) || lost_cents(order) > 0 && !order.buys_gift_card()
 }
 
 /// The session that may have taken real money into a former account, until staff have looked it up there.

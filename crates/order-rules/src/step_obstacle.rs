@@ -43,6 +43,8 @@ pub enum Prohibition {
     /// Packing would issue an invoice without a recipient.
     #[error("The address for this delivery was erased, so it can't be packed. Cancel it.")]
     AddressErased,
+    #[error("This order was paid with a test card, so no money has been received. Cancel it.")]
+    TestPayment,
 }
 
 /// Why staff should look at an order before they take a step.
@@ -92,7 +94,7 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         (Placed | Packed, Packed) | (Packed, Shipped) if awaits_cancellation(order) => warn(Warning::Withdrawn),
         (Placed, Packed) | (Packed, Shipped) if online_payment::is_in_doubt(order) => warn(Warning::PaymentInDoubt),
         (Placed, Packed) if Tab::Waiting.contains(order) => warn(Warning::LostCopies),
-        (Placed, Packed) if has_test_money(order) => warn(Warning::TestPayment),
+        (Placed, Packed) | (Packed, Shipped) if has_test_money(order) => warn(Warning::TestPayment),
         (Packed, Shipped) if order.is_undeliverable() => warn(Warning::AddressErased),
         (Placed, Placed) | (Placed | Packed, Packed) | (Packed | Shipped, Shipped) | (_, Cancelled) => None,
     }
@@ -106,12 +108,22 @@ pub fn prohibition(order: &Order, to: Fulfilment) -> Option<Prohibition> {
     }
 }
 
+/// Whether the order's books must stay because anybody could have "paid" for them. Only a shop that is not public may try
+/// out packing with a test card.
+///
+/// The order tier does not know whether the shop is public, so the frontends enforce [`Prohibition::TestPayment`].
+pub fn is_stopped_as_test(order: &Order, is_public: bool) -> bool {
+    is_public && !order.fulfilment().next().is_empty() && has_test_money(order)
+}
+
 /// Whether the customer has withdrawn from all books before they left the shop.
 pub fn awaits_cancellation(order: &Order) -> bool {
     !order.fulfilment().next().is_empty() && order.lines.iter().all(|line| order.wanted_units(line.item) == 0)
 }
 
-/// Whether the order counts as paid although no real money has moved.
+/// Whether the order counts as paid although real money does not cover it.
 pub fn has_test_money(order: &Order) -> bool {
-    order.charges().iter().any(|charge| charge.is_test) && !order.has_payment_by_hand()
+    let test_cents: u64 = order.charges().iter().filter(|charge| charge.is_test).map(|charge| charge.cents).sum();
+    let is_paid_again = || order.has_payment_by_hand() && order.paid_cents() >= order.total_cents() + test_cents;
+    test_cents > 0 && !is_paid_again()
 }

@@ -212,9 +212,8 @@ pub fn is_completed(order: &Order) -> bool {
         && order.document_due().is_none()
         && provider_task(order).is_none()
         && balances::next_step(order).is_none()
-        && ![ToDo::Withdrawal, ToDo::Refund, ToDo::Payment, ToDo::UnevenPayment]
-            .iter()
-            .any(|to_do| to_do.applies_to(order))
+        && !online_payment::is_unsettled(order)
+        && ![ToDo::Withdrawal, ToDo::Refund, ToDo::Payment].iter().any(|to_do| to_do.applies_to(order))
 }
 
 /// All mails that the customer has to get so far, in their order. There are none without an address.

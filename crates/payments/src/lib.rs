@@ -65,6 +65,19 @@ pub struct PaidSession {
     pub email: Option<String>,
 }
 
+/// A refund or a dispute of any payment in the account, also of one that another program has taken.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reversal {
+    pub id: ProviderId,
+    pub payment: ProviderId,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReversalKind {
+    Refund,
+    Dispute,
+}
+
 /// A provider of hosted payment pages. Every call can be repeated, ends within seconds, and fails with a [`Failure`].
 pub trait Provider: Send + Sync {
     /// Checks that the provider answers, and accepts the key for sessions and refunds. Changes nothing.
@@ -79,6 +92,13 @@ pub trait Provider: Send + Sync {
     /// Returns all paid sessions of a shop, oldest first.
     fn paid_sessions(&self, query: PaymentQuery<'_>) -> impl Future<Output = Result<Vec<PaidSession>, Failure>> + Send;
 
+    /// Returns the session of a payment, if it is one of this shop.
+    fn paid_session(
+        &self,
+        query: PaymentQuery<'_>,
+        payment: &ProviderId,
+    ) -> impl Future<Output = Result<Option<PaidSession>, Failure>> + Send;
+
     /// Returns a session as it is now.
     fn read(&self, session: &ProviderId) -> impl Future<Output = Result<Session, Failure>> + Send;
 
@@ -90,6 +110,13 @@ pub trait Provider: Send + Sync {
 
     /// Returns all disputes of a payment, oldest first.
     fn disputes(&self, payment: &ProviderId) -> impl Future<Output = Result<Vec<Dispute>, Failure>> + Send;
+
+    /// Returns the refunds or the disputes of the whole account since this time, in Unix milliseconds, oldest first.
+    fn reversals(
+        &self,
+        kind: ReversalKind,
+        since_ms: u64,
+    ) -> impl Future<Output = Result<Vec<Reversal>, Failure>> + Send;
 
     /// Pays money back. `currency` is that of the payment, by its code of ISO 4217.
     fn refund(&self, request: &RefundRequest, currency: &str) -> impl Future<Output = Result<Refund, Failure>> + Send;

@@ -16,8 +16,8 @@ pub use currency::{currency_for, minimum_cents};
 pub use key::{KeyMistake, check_key_form, is_test_key};
 
 use crate::{
-    Dispute, Failure, PaidSession, PaymentQuery, Provider, ProviderId, Refund, RefundRequest, Search, Session,
-    SessionRequest,
+    Dispute, Failure, PaidSession, PaymentQuery, Provider, ProviderId, Refund, RefundRequest, Reversal, ReversalKind,
+    Search, Session, SessionRequest,
 };
 use key::Key;
 use request::Request;
@@ -123,6 +123,14 @@ impl Provider for Stripe {
         with_list_timeout(self.list(request, |response| response.paid_sessions(query))).await
     }
 
+    async fn paid_session(
+        &self,
+        query: PaymentQuery<'_>,
+        payment: &ProviderId,
+    ) -> Result<Option<PaidSession>, Failure> {
+        Ok(self.send(&Request::session_of(payment)).await?.paid_sessions(query)?.items.pop())
+    }
+
     async fn read(&self, session: &ProviderId) -> Result<Session, Failure> {
         self.send(&Request::read_session(session)).await?.session(self.api.is_override())
     }
@@ -137,6 +145,11 @@ impl Provider for Stripe {
 
     async fn disputes(&self, payment: &ProviderId) -> Result<Vec<Dispute>, Failure> {
         with_list_timeout(self.list(|cursor| Request::list("disputes", payment, cursor), Response::disputes)).await
+    }
+
+    async fn reversals(&self, kind: ReversalKind, since_ms: u64) -> Result<Vec<Reversal>, Failure> {
+        with_list_timeout(self.list(|cursor| Request::list_reversals(kind, since_ms, cursor), Response::reversals))
+            .await
     }
 
     async fn refund(&self, request: &RefundRequest, currency: &str) -> Result<Refund, Failure> {

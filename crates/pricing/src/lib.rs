@@ -15,6 +15,7 @@ pub use tax_in_prices::TaxInPrices;
 pub use tax_rates::{RateLine, Start, Supply, TaxRates, is_distance_sale, is_in_eu};
 pub use zip_rates::{ZipArea, ZipRates};
 
+use domain::ItemId;
 use domain::address::has_regions;
 use domain::billing::{Amounts, goods_cents};
 use domain::calendar::Date;
@@ -23,6 +24,7 @@ use domain::money::has_decimals;
 use domain::sale::SoldLine;
 use domain::tax::{TaxClass, Taxes};
 use std::sync::Arc;
+use tax_rates::{is_exempt, vat_country};
 
 /// The rules by which a shop charges delivery and tax.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -110,6 +112,28 @@ impl Pricing {
     /// Whether the shop has tax rates, but none for this class at its own place. Such articles are taxed like another class.
     pub fn lacks_rate(&self, class: &TaxClass, day: Date) -> bool {
         self.home.as_ref().is_some_and(|home| self.tax_rates.borrows_rate(home, class, day))
+    }
+
+    /// Whether the owner has said how an article of an order with these taxes is taxed. No tax is an answer, but the rate of
+    /// another class or of another country's goods is only a guess.
+    pub fn is_tax_known(&self, taxes: &Taxes, item: ItemId, day: Date) -> bool {
+        if taxes.tax(item).is_some_and(is_exempt) {
+            return true;
+        }
+        let class = taxes.class(item);
+        let is_borrowed = taxes.country.is_some_and(|country| {
+            let places =
+                [Destination::new(country, taxes.region.as_deref()), Destination::new(vat_country(country), None)];
+            let place = places.iter().find(|place| self.tax_rates.has_rate(place, &TaxClass::BOOKS, day));
+            place.is_some_and(|place| self.tax_rates.borrows_rate(place, &class, day))
+        });
+        if taxes.is_added {
+            // A place without a rate owes nothing, and the rate of an American state is for all goods.
+            let has_answer = taxes.tax(item).is_some() || !self.tax_rates.is_empty();
+            has_answer && (!is_borrowed || taxes.country == Some(Country::UNITED_STATES))
+        } else {
+            taxes.rates.contains_key(&class) && !is_borrowed
+        }
     }
 }
 

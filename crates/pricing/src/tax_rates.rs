@@ -178,12 +178,12 @@ fn with_reason(line: &RateLine, supply: Supply<'_>) -> Tax {
 }
 
 /// Whether the reason for no tax covers all goods.
-fn is_exempt(tax: Tax) -> bool {
+pub(crate) fn is_exempt(tax: Tax) -> bool {
     tax.exemption.is_some_and(|reason| reason != Exemption::ZeroRated)
 }
 
 /// The country whose VAT applies in this one.
-fn vat_country(country: Country) -> Country {
+pub(crate) fn vat_country(country: Country) -> Country {
     let area = VAT_AREAS.iter().find(|(member, _)| *member == country.as_str());
     area.and_then(|(_, main)| main.parse().ok()).unwrap_or(country)
 }

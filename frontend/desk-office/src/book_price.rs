@@ -1,5 +1,6 @@
 //! The price and the tax class of a book, as the desk's forms show and read them.
 
+pub(super) use desk::setup::tax_class_name;
 use domain::Money;
 use domain::money::has_decimals;
 use domain::tax::TaxClass;
@@ -11,17 +12,6 @@ pub(super) fn format_price(texts: Texts, currency: &str, price: Money) -> String
     match (price.cents() / 100, price.cents() % 100) {
         (whole, 0) if !has_decimals(currency) => whole.to_string(),
         (whole, cents) => format!("{whole}{}{cents:02}", texts.formats().decimal_separator()),
-    }
-}
-
-/// Returns the name of a class for staff. The shop's own classes have the names of the settings.
-pub(super) fn tax_class_name(texts: Texts, class: &TaxClass) -> String {
-    if class.is_books() {
-        texts.desk_settings().class_books().into()
-    } else if *class == TaxClass::STANDARD {
-        texts.desk_settings().class_standard().into()
-    } else {
-        class.to_string()
     }
 }
 

@@ -4,6 +4,7 @@
 
 mod checklist;
 
+use domain::tax::TaxClass;
 use settings::proposals::Proposal;
 use settings::{Setting, SettingError, ShopSettings};
 use text::Texts;
@@ -55,6 +56,17 @@ pub fn document_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarn
     settings.missing_for_documents().map(warning).collect()
 }
 
+/// Returns the name of a class for staff. The shop's own classes have the names of the settings.
+pub fn tax_class_name(texts: Texts, class: &TaxClass) -> String {
+    if class.is_books() {
+        texts.desk_settings().class_books().into()
+    } else if *class == TaxClass::STANDARD {
+        texts.desk_settings().class_standard().into()
+    } else {
+        class.to_string()
+    }
+}
+
 /// Returns the first IBAN in a text whose check digits are wrong (ISO 13616). Words may follow an IBAN, so it is right if it is
 /// right up to the end of any word.
 fn mistyped_iban(text: &str) -> Option<String> {
@@ -79,15 +91,10 @@ fn tax_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarning> {
     let Some(country) = settings.country() else { return Vec::new() };
     let is_unset = |setting| settings.text(setting).is_empty();
     let usually_adds_tax = Proposal::from_country(country).adds_tax;
-    let has_zero_rated_books = usually_adds_tax || ["GB", "IE", "NO", "CZ"].contains(&country.as_str());
     let doubts = [
         (is_unset(Setting::Vat), Setting::Vat, texts.setup().no_rates()),
         (usually_adds_tax && is_unset(Setting::TaxMode), Setting::TaxMode, texts.setup().no_tax_mode()),
-        (
-            !has_zero_rated_books && settings.has_zero_without_reason(),
-            Setting::Vat,
-            texts.setup().zero_without_reason(),
-        ),
+        (settings.has_zero_without_reason(), Setting::Vat, texts.setup().zero_without_reason()),
         (is_unset(Setting::TimeZone), Setting::TimeZone, texts.setup().no_time_zone()),
     ];
     let doubts = doubts.into_iter().filter(|(applies, ..)| *applies);

@@ -4,7 +4,7 @@
 //! merge is not valid.
 
 use super::{Setting, SettingError, SettingTexts, ShopSettings};
-use crate::payment_method;
+use crate::{EVERYONE, payment_method};
 use domain::calendar::add_days;
 use domain::customer::{Handover, Payment};
 use domain::online_payment::PAYMENT_WINDOW_MS;
@@ -14,7 +14,7 @@ use text::Texts;
 /// The text of a choice without any way to pay. An empty text means that the owner has not chosen.
 const NO_METHOD: &str = "none";
 
-/// The value of [`Setting::InvoiceFor`] that keeps payment by invoice for the orders that staff enter.
+/// The value of [`Setting::InvoiceFor`] that keeps payment by invoice for the orders that staff enter, which is the default.
 pub const STAFF: &str = "staff";
 
 /// The kinds of handover. Each has its own ways to pay.
@@ -65,34 +65,34 @@ fn names(text: &str) -> impl Iterator<Item = &str> {
 impl ShopSettings {
     /// The ways to pay that the checkout offers, in its order. There is at least one, and the checkout proposes the first.
     pub fn payment_methods(&self, handover: Handover) -> Vec<Payment> {
-        let usable = |text| self.usable(methods_in(text, handover));
-        let mut lists = [self.text(setting_for(handover)), ""].into_iter().map(usable);
-        // The last choice is the one with the least risk. Payment on receipt is always usable.
-        lists
-            .find(|methods| !methods.is_empty())
-            .unwrap_or_else(|| Vec::from_iter(self.usable(payment_method::CHOICES.into()).pop()))
+        let mut methods = self.ticked_methods(handover);
+        // The owner has not decided against transfers, so one in advance takes the place of the invoice.
+        let replaces_invoice = self.text(Setting::InvoiceFor).is_empty()
+            && !self.text(Setting::Bank).is_empty()
+            && methods.iter().any(|method| payment_method::is_on_credit(*method));
+        methods.retain(|method| self.is_usable(*method));
+        if methods.is_empty() || replaces_invoice && methods.iter().all(|method| method.is_online()) {
+            methods.push(payment_method::last_resort(handover, !self.text(Setting::Bank).is_empty()));
+        }
+        methods
     }
 
-    fn usable(&self, mut methods: Vec<Payment>) -> Vec<Payment> {
+    fn ticked_methods(&self, handover: Handover) -> Vec<Payment> {
+        methods_in(self.text(setting_for(handover)), handover)
+    }
+
+    fn is_usable(&self, method: Payment) -> bool {
         let can_charge = self.stripe_key().is_some() && !self.has_unclear_currency;
-        methods.retain(|method| {
-            !self.lacks_bank_for(*method) && !self.is_for_staff(*method) && (can_charge || !method.is_online())
-        });
-        methods
+        !self.lacks_bank_for(method) && !self.is_for_staff(method) && (can_charge || !method.is_online())
     }
 
     /// Whether only orders that staff enter can be paid in this way.
     pub(super) fn is_for_staff(&self, method: Payment) -> bool {
-        payment_method::is_on_credit(method) && self.text(Setting::InvoiceFor) == STAFF
+        payment_method::is_on_credit(method) && self.text(Setting::InvoiceFor) != EVERYONE
     }
 
-    /// Whether every customer can pay by invoice, and the owner has not said so.
-    pub(super) fn gives_credit_by_default(&self) -> bool {
-        let mut methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
-        self.text(Setting::InvoiceFor).is_empty() && methods.any(payment_method::is_on_credit)
-    }
-
-    fn handovers(&self) -> impl Iterator<Item = Handover> {
+    /// The kinds of handover that the shop offers.
+    pub fn handovers(&self) -> impl Iterator<Item = Handover> {
         std::iter::once(Handover::Collection).chain((!self.delivery().all().is_empty()).then_some(Handover::Delivery))
     }
 
@@ -123,11 +123,13 @@ impl ShopSettings {
 
     /// Reads the checkout's field `payment`; `None` leaves the choice to [`recipient`](Self::recipient).
     ///
-    /// Until the owner chooses, a method that is not offered counts as no choice: the form of format 2 sends that of a
-    /// collection also with a delivery.
+    /// Without JavaScript, the form still has the preselected way to pay for a collection when the customer asks for a delivery.
+    /// Until the owner chooses, that counts as no choice.
     pub fn payment_from_form(&self, handover: Handover, value: &str) -> Option<Payment> {
         let choice = payment_method::from_form_value(value)?;
-        let is_left_over = self.tolerates(choice) && !self.payment_methods(handover).contains(&choice);
+        let is_left_over = self.text(setting_for(handover)).is_empty()
+            && payment_method::is_taken_at_handover(choice)
+            && !self.payment_methods(handover).contains(&choice);
         (!is_left_over).then_some(choice)
     }
 
@@ -137,7 +139,7 @@ impl ShopSettings {
         // A program that names no method may not know that a person has to pay within the hour.
         let default = methods.iter().find(|method| !method.is_online()).unwrap_or(&methods[0]);
         let Some(choice) = choice else { return Ok(*default) };
-        if methods.contains(&choice) || self.tolerates(choice) { Ok(choice) } else { Err(choice) }
+        if methods.contains(&choice) { Ok(choice) } else { Err(choice) }
     }
 
     /// The ways to pay that a customer can choose. If books have to come first, the shop may insist on a payment at once.
@@ -174,9 +176,11 @@ impl ShopSettings {
             .then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
     }
 
-    /// Whether customers can choose a transfer, but not told to which account.
+    /// Whether customers or staff can choose a transfer, but no account is named.
     pub fn lacks_bank_details(&self) -> bool {
-        let mut methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
+        let mut methods = self
+            .handovers()
+            .flat_map(|handover| [self.ticked_methods(handover), self.payment_methods(handover)].concat());
         self.text(Setting::Bank).is_empty() && methods.any(payment_method::asks_for_transfer)
     }
 
@@ -186,13 +190,6 @@ impl ShopSettings {
         for handover in HANDOVERS {
             let setting = setting_for(handover);
             errors.extend(self.methods_error(texts, handover).map(|message| SettingError { setting, message }));
-        }
-        let has_none = |handover| self.usable(methods_in(self.text(setting_for(handover)), handover)).is_empty();
-        if self.text(Setting::InvoiceFor) == STAFF && self.handovers().any(has_none) {
-            errors.push(SettingError {
-                setting: Setting::InvoiceFor,
-                message: texts.desk_payments().only_invoice().into(),
-            });
         }
         errors
     }
@@ -221,12 +218,6 @@ impl ShopSettings {
             && payment_method::asks_for_transfer(method)
             && self.text(Setting::Bank).is_empty()
     }
-
-    /// Until the owner chooses, programs can order a delivery that is paid on receipt, as they always could.
-    fn tolerates(&self, method: Payment) -> bool {
-        let has_chosen = HANDOVERS.into_iter().any(|handover| !self.text(setting_for(handover)).is_empty());
-        !has_chosen && !payment_method::is_in_advance(method) && !self.is_for_staff(method)
-    }
 }
 
 #[cfg(test)]
@@ -248,13 +239,29 @@ mod tests {
     }
 
     #[test]
-    fn a_shop_that_has_not_chosen_takes_what_it_always_took() {
-        let shop = settings(&[(Bank, "IBAN")]);
-        assert_eq!(decide(&shop, Collection, ""), [Some("on-receipt"); 2]);
-        assert_eq!(decide(&shop, Collection, "invoice"), [Some("invoice"); 2]);
-        assert_eq!(decide(&shop, Delivery, ""), [Some("invoice"); 2]);
-        assert_eq!(decide(&shop, Delivery, "on-receipt"), [Some("on-receipt"), Some("invoice")]);
-        assert_eq!(decide(&shop, Delivery, "in-advance"), [None; 2]);
+    fn a_shop_that_has_not_chosen_gives_no_credit() {
+        for shop in [settings(&[]), settings(&[(Bank, "IBAN")])] {
+            assert_eq!(decide(&shop, Collection, ""), [Some("on-receipt"); 2]);
+            assert_eq!(decide(&shop, Collection, "invoice"), [None; 2]);
+            assert_eq!(decide(&shop, Delivery, ""), [Some("in-advance"); 2]);
+            assert_eq!(decide(&shop, Delivery, "invoice"), [None; 2]);
+            assert_eq!(decide(&shop, Delivery, "on-receipt"), [None, Some("in-advance")]);
+            assert_eq!(shop.phone_payment_methods(Delivery), [Payment::InAdvance, Payment::Invoice]);
+        }
+    }
+
+    #[test]
+    fn a_transfer_in_advance_replaces_the_invoice_until_the_owner_chooses() {
+        let methods = |invoice_for, ticks| {
+            let key = (Setting::StripeKey, "sk_test_1");
+            settings(&[key, (Bank, "IBAN"), (Setting::InvoiceFor, invoice_for), (DeliveryPayments, ticks)])
+                .payment_methods(Delivery)
+        };
+        assert_eq!(methods("", ""), [Payment::Online, Payment::InAdvance]);
+        assert_eq!(methods("", "invoice"), [Payment::InAdvance]);
+        assert_eq!(methods("", "online"), [Payment::Online]);
+        assert_eq!(methods(STAFF, ""), [Payment::Online]);
+        assert_eq!(methods(EVERYONE, ""), [Payment::Online, Payment::Invoice]);
     }
 
     #[test]
@@ -263,18 +270,18 @@ mod tests {
         assert_eq!(decide(&shop, Delivery, ""), [Some("in-advance"); 2]);
         for value in ["invoice", "on-receipt"] {
             assert_eq!(decide(&shop, Delivery, value), [None; 2]);
-            assert_eq!(decide(&shop, Collection, value), [Some(value); 2]);
         }
+        assert_eq!(decide(&shop, Collection, "on-receipt"), [Some("on-receipt"); 2]);
     }
 
     #[test]
     fn online_payment_needs_a_key_and_is_no_default_of_programs() {
         assert_eq!(decide(&settings(&[]), Delivery, "online"), [None; 2]);
-        let shop = settings(&[(Setting::StripeKey, "sk_test_1")]);
+        let shop = settings(&[(Setting::StripeKey, "sk_test_1"), (Setting::InvoiceFor, EVERYONE)]);
         assert_eq!(shop.payment_methods(Delivery), [Payment::Online, Payment::Invoice]);
         assert_eq!(decide(&shop, Delivery, "online"), [Some("online"); 2]);
         assert_eq!(decide(&shop, Delivery, ""), [Some("invoice"); 2]);
-        assert_eq!(decide(&shop, Delivery, "on-receipt"), [Some("on-receipt"), Some("invoice")]);
+        assert_eq!(decide(&shop, Delivery, "on-receipt"), [None, Some("invoice")]);
     }
 
     #[test]
@@ -282,7 +289,7 @@ mod tests {
         let shop = settings(&[(Setting::StripeKey, "sk_test_1"), (DeliveryPayments, "online")]);
         assert_eq!(decide(&shop, Delivery, ""), [Some("online"); 2]);
         let shop = ShopSettings { has_unclear_currency: true, ..shop };
-        assert_eq!(shop.payment_methods(Delivery), [Payment::Invoice]);
+        assert_eq!(shop.payment_methods(Delivery), [Payment::InAdvance]);
         assert_eq!(decide(&shop, Delivery, "online"), [None; 2]);
     }
 
@@ -299,7 +306,7 @@ mod tests {
             let shop = settings(&[(setting, text)]);
             let errors = [shop.payment_mistakes(ENGLISH), shop.kind_mistakes(ENGLISH).collect()].concat();
             assert_eq!(errors.iter().map(|error| error.setting).collect::<Vec<_>>(), [setting], "{text}");
-            assert_eq!(shop.payment_methods(Collection), [Payment::OnReceipt, Payment::Invoice]);
+            assert_eq!(shop.payment_methods(Collection), [Payment::OnReceipt]);
             assert_eq!(shop.advance_days(), 7);
         }
     }

@@ -24,8 +24,6 @@ pub enum SetupStep {
     Tax,
     /// Ways to pay.
     Payment,
-    /// The owner has said which customers can pay by invoice.
-    Invoice,
     Mail,
     /// A test mail has reached a mailbox at another provider.
     OutsideMail,
@@ -62,7 +60,7 @@ pub struct TitleCounts {
 
 impl SetupStep {
     /// All steps, in the order of the list.
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 17] = [
         Self::Name,
         Self::Country,
         Self::Samples,
@@ -70,7 +68,6 @@ impl SetupStep {
         Self::SoldOut,
         Self::Tax,
         Self::Payment,
-        Self::Invoice,
         Self::Mail,
         Self::OutsideMail,
         Self::Legal,
@@ -116,7 +113,6 @@ impl SetupStep {
             Self::SoldOut => "sold-out",
             Self::Tax => "tax",
             Self::Payment => "payment",
-            Self::Invoice => "invoice",
             Self::Mail => "mail",
             Self::OutsideMail => "outside-mail",
             Self::Legal => "legal",
@@ -140,7 +136,6 @@ impl SetupStep {
             Self::SoldOut => "/desk/settings/suppliers",
             Self::Tax => "/desk/settings/tax",
             Self::Payment => "/desk/settings/payment",
-            Self::Invoice => "/desk/settings/payment#invoice_for",
             Self::Mail => "/desk/settings/mail",
             Self::OutsideMail => "/desk/settings/test-mail",
             Self::Legal => "/desk/settings/legal",
@@ -165,7 +160,6 @@ impl SetupStep {
             Self::SoldOut => texts.sold_out(),
             Self::Tax => texts.tax(),
             Self::Payment => texts.payment(),
-            Self::Invoice => texts.invoice(),
             Self::Mail => texts.mail(),
             Self::OutsideMail => texts.outside_mail(),
             Self::Legal => texts.legal(),
@@ -190,9 +184,8 @@ impl SetupStep {
             Self::Books => titles.is_some_and(|titles| titles.all > titles.samples),
             Self::SoldOut => settings.offers_sold_out(),
             // A shop need not deliver.
-            Self::Tax => has(&[Setting::Vat, Setting::TaxNumber]),
+            Self::Tax => has(&[Setting::TaxNumber]) && settings.has_rates_for_all_goods(),
             Self::Payment => !settings.lacks_bank_details() && !settings.is_payment_test(),
-            Self::Invoice => !settings.gives_credit_by_default(),
             Self::Mail => settings.sender().is_some(),
             Self::OutsideMail => marks.has(Mark::MailArrived),
             Self::Legal => has(&[Setting::Imprint, Setting::Terms, Setting::Privacy, Setting::Withdrawal]),

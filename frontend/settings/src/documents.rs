@@ -1,6 +1,8 @@
 //! The settings of invoices and credit notes.
 
 use super::{Setting, ShopSettings};
+use domain::order::Order;
+use domain::tax::{Exemption, TaxClass};
 
 impl ShopSettings {
     /// The empty settings without which no document is issued.
@@ -8,6 +10,27 @@ impl ShopSettings {
         [Setting::Name, Setting::Address, Setting::TaxNumber]
             .into_iter()
             .filter(|setting| self.text(*setting).is_empty())
+    }
+
+    /// The class of an article whose tax the invoice could only guess. Later documents have the rates of the invoice.
+    pub fn class_without_rate(&self, order: &Order) -> Option<TaxClass> {
+        if order.invoice().is_some() || order.terms.is_none() || order.buys_gift_card() {
+            return None;
+        }
+        let taxes = order.taxes();
+        let day = order.supply_ms().map_or_else(|| self.today(), |supply_ms| self.zone().day(supply_ms));
+        let is_unclear = |item| {
+            let is_zero_rated = taxes.tax(item).is_some_and(|tax| tax.exemption == Some(Exemption::ZeroRated));
+            !self.pricing.is_tax_known(&taxes, item, day) || is_zero_rated && self.has_zero_without_reason()
+        };
+        order.ordered().lines.iter().map(|line| line.item).find(|item| is_unclear(*item)).map(|item| taxes.class(item))
+    }
+
+    /// Whether books and other goods have a rate where the shop is.
+    pub(super) fn has_rates_for_all_goods(&self) -> bool {
+        !self.pricing.tax_rates.is_empty()
+            && !self.has_zero_without_reason()
+            && (self.is_american() || !self.pricing.lacks_rate(&TaxClass::STANDARD, self.today()))
     }
 }
 

@@ -252,12 +252,11 @@ impl ShopSettings {
         self.pricing.adds_tax
     }
 
-    /// Whether the shop's own books have the rate zero, and the line does not say why.
+    /// Whether the shop's own books have the rate zero in a country that usually taxes them, and the line does not say why.
     pub fn has_zero_without_reason(&self) -> bool {
-        self.pricing
-            .home
-            .as_ref()
-            .is_some_and(|home| self.pricing.tax_rates.has_zero_without_reason(home, self.today()))
+        let Some(home) = &self.pricing.home else { return false };
+        let is_usual = ["CA", "CZ", "GB", "IE", "NO", "US"].contains(&home.country.as_str());
+        !is_usual && self.pricing.tax_rates.has_zero_without_reason(home, self.today())
     }
 
     /// Whether the shop is in the United States, which has sales tax instead of VAT.

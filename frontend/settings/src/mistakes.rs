@@ -48,10 +48,6 @@ impl ShopSettings {
                 |group: &[Setting; 3]| group.contains(&error.setting) && changed.iter().any(|one| group.contains(one));
             changed.contains(&error.setting)
                 || [TAX_SETTINGS, PAYMENT_SETTINGS, COLLECTION_SETTINGS].iter().any(is_related)
-                || (error.setting == Setting::InvoiceFor
-                    && changed.iter().any(|one| {
-                        PAYMENT_SETTINGS.contains(one) || matches!(one, Setting::Delivery | Setting::StripeKey)
-                    }))
                 || (matches!(error.setting, Setting::Url | Setting::Email) && changed.contains(&Setting::Smtp))
                 || (changed.contains(&Setting::StripeKey) && KEY_SETTINGS.contains(&error.setting))
         };

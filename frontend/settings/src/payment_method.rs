@@ -39,6 +39,14 @@ pub const fn is_offered_by_default(payment: Payment, handover: Handover) -> bool
     }
 }
 
+/// Returns the way to pay of a shop that would otherwise have none. It gives no credit.
+pub const fn last_resort(handover: Handover, has_bank_details: bool) -> Payment {
+    match (handover, has_bank_details) {
+        (Handover::Collection, false) => Payment::OnReceipt,
+        (Handover::Collection, true) | (Handover::Delivery, _) => Payment::InAdvance,
+    }
+}
+
 /// Whether the books are packed only after the payment, and the order lapses without it.
 pub const fn is_in_advance(payment: Payment) -> bool {
     match payment {

@@ -115,7 +115,7 @@ settings! {
     CollectionPayments: "collection_payments", Line, desk_payments.for_collection;
     /// The ways to pay for a delivery.
     DeliveryPayments: "delivery_payments", Line, desk_payments.for_delivery;
-    /// Which orders can be paid by invoice: `everyone` or empty for all, `staff` for those that staff enter.
+    /// Which orders can be paid by invoice: `everyone` for all, `staff` or empty for those that staff enter.
     InvoiceFor: "invoice_for", Choice(&[EVERYONE, STAFF]), desk_settings.invoice_for;
     /// The days after which an order that is not paid in advance lapses.
     AdvanceDays: "advance_days", Days(7) => advance_days,

@@ -87,5 +87,19 @@ async fn an_invoice_above_250_euros_needs_an_address() {
     service.shows("/desk/orders", "Address missing").await;
     service.shows(&order.desk, "Add a billing address").await;
     order.advance(&service, "packed").await;
-    service.shows(&order.desk, "doesn’t show the buyer’s address").await;
+    order.advance(&service, "shipped").await;
+    service.shows("/desk/today", "Invoices waiting for the customer’s details").await;
+    tests::assert_lacks(&service.shows(&order.desk, "Add a billing address").await.text, &["/documents/"]);
+    let billing = [
+        ("correction", "0"),
+        ("name", "Ann Lee"),
+        ("email", EMAIL),
+        ("has_billing", "yes"),
+        ("billing_street", "Musterweg 1"),
+        ("billing_postal_code", "10115"),
+        ("billing_city", "Berlin"),
+        ("billing_country", "DE"),
+    ];
+    order.submit(&service, "/customer", &billing).await;
+    order.document(&service, 0).await.has_text(&["Ann Lee Musterweg 1"]);
 }

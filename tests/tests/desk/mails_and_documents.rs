@@ -38,6 +38,7 @@ async fn start_shop() -> Service {
     let service = Service::start_with(small_shop()).await;
     let settings = [
         ("mails", ""),
+        ("delivery_payments", "on-receipt invoice"),
         ("phone", "030 123456"),
         ("tax_number", "DE123456789"),
         ("withdrawal", "You can withdraw within 14 days."),

@@ -68,14 +68,17 @@ async fn the_checklist_follows_the_shop_and_can_be_skipped_and_hidden() {
         steps.collect::<Vec<_>>().join(" ")
     };
     let is_on_today = async || service.desk.opens("/desk/today").await.text.contains("Set up your shop");
-    service.shows("/desk/today", "4 of 18 done").await;
+    service.shows("/desk/today", "3 of 17 done").await;
     assert_eq!(
         open_steps().await,
-        "country samples books sold-out invoice outside-mail legal delivery-time register guarantee manufacturer logo purchases backups"
+        "country samples books sold-out tax outside-mail legal delivery-time register guarantee manufacturer logo purchases backups"
     );
 
     service
-        .submits(SETTINGS, &[("time_zone", "Europe/Berlin"), ("open_purchases", "token"), ("invoice_for", "everyone")])
+        .submits(
+            SETTINGS,
+            &[("time_zone", "Europe/Berlin"), ("open_purchases", "token"), ("vat", "DE 7\nDE standard 19")],
+        )
         .await;
     service.shows("/desk/settings/backups", "name=\"set\" value=\"backed-up\"").await;
     for mark in [

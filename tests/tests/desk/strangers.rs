@@ -302,3 +302,25 @@ async fn the_checklist_asks_for_a_test_mail_to_an_outside_address() {
     let checklist = service.follows("/desk/settings/checklist", &[("set", "mail-arrived")]).await;
     assert_has(&checklist.text, &["<li class=\"done\" data-step=\"outside-mail\">"]);
 }
+
+#[tokio::test]
+async fn a_test_payment_gets_no_books_out_of_a_public_shop() {
+    let settings = [("url", ""), ("stripe_key", stripe_double::KEY)];
+    let shop = PayingShop::start_with_settings(public(small_shop()), STOCK, &settings).await;
+    let service = &shop.service;
+    let api = ApiClient::new(service, "Till", "seller").await;
+    let collection = shop.order(&[(1, 1)]).await;
+    let delivery = shop.order_delivery(&[(1, 2)], "ada@example.org").await;
+    shop.pay(&collection).await;
+    shop.pay(&delivery).await;
+
+    for order in [&collection, &delivery] {
+        let path = |step| format!("/orders/{}/{step}", order.short_number());
+        api.post(&path("pack"), &json!({})).await.has_status(409).has_text(&["paid with a test card"]);
+        api.post(&path("ship"), &json!({})).await.has_status(409);
+        let page = service.posts(&order.desk, &[("to", "packed")]).await;
+        page.has_status(409).has_text(&["its books can’t leave the shop"]);
+        tests::assert_lacks_wording(&page.text, &["Mark as packed"]);
+        order.advance(service, "cancelled").await;
+    }
+}

@@ -1,10 +1,11 @@
 //! Online payment and the shop's data: a lost disk, PostgreSQL, and where the key is stored.
 
 use std::path::PathBuf;
-use stripe_double::{KEY, READ_ONLY_KEY, SPARE_KEY};
-use tests::Cluster;
+use stripe_double::{Fault, KEY, Operation, READ_ONLY_KEY, SPARE_KEY, Times};
+use tests::desk::{at_desk, sends_from};
 use tests::online::{Money, PayingShop};
 use tests::service::files_with;
+use tests::{Cluster, ShiftedClock};
 
 #[tokio::test]
 async fn payment_and_refund_are_found_again_after_a_lost_disk() {
@@ -66,4 +67,42 @@ async fn orders_are_paid_refunded_and_lapse_with_postgres() {
     for item in [1, 2] {
         service.shop.customer().wait_for_copies(item, 19).await;
     }
+}
+
+#[tokio::test]
+async fn refunds_and_disputes_of_orders_that_have_left_reach_today() {
+    let clock = ShiftedClock::new(0).expect("a C compiler");
+    let shop = PayingShop::start_with(Cluster::builder().clock(&clock)).await;
+    let service = &shop.service;
+    let mut orders = Vec::new();
+    for _ in 0..3 {
+        let order = shop.order(&[(1, 1)]).await;
+        let payment = shop.pay(&order).await;
+        order.advance(service, "packed").await;
+        order.advance(service, "shipped").await;
+        orders.push((order, payment));
+    }
+    let [(refunded, refunded_payment), (_, disputed_payment), (erased, erased_payment)] = &orders[..] else {
+        panic!("three orders");
+    };
+    service.submits(&format!("{}/erase", erased.desk), &[]).await;
+    shop.stripe.refund_in_dashboard(refunded_payment, 1070).expect("a refund");
+    assert!(shop.stripe.dispute(disputed_payment, "needs_response") && shop.stripe.dispute(erased_payment, "lost"));
+
+    // Nobody opens these orders.
+    clock.set(7 * 3600);
+    let desk = at_desk(&service.shop, "Ann").await;
+    desk.wait_for_text("/desk/today", &["Online payments to settle (3) 3 need your attention"]).await;
+
+    let copy = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "kept"), ("credit", "true")];
+    for order in [refunded, erased] {
+        sends_from(&desk, "/desk/staff", &format!("{}/record", order.desk), &copy).await.has_status(303);
+    }
+    desk.wait_for_text("/desk/today", &["Online payments to settle (1)"]).await;
+    assert_eq!(shop.money(refunded), Money { charged: 1070, refunded: 1070 });
+
+    shop.stripe.inject(Fault::NoPermission, Operation::ListDisputes, Times::UntilCleared);
+    clock.set(14 * 3600);
+    let desk = at_desk(&service.shop, "Ann").await;
+    desk.wait_for_text("/desk/today", &["can’t ask Stripe for new refunds and disputes"]).await;
 }

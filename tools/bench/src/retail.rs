@@ -61,6 +61,7 @@ impl RetailShop {
             ("vat", "DE 7"),
             ("delivery", "DE 3.90"),
             ("bank", "IBAN DE02 1203 0000 0000 2020 51"),
+            ("invoice_for", "everyone"),
             ("email", "shop@example.org"),
             ("url", &retail.shop.origin()),
             ("smtp", &retail.mail_server.address().to_string()),

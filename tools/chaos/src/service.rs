@@ -84,6 +84,8 @@ impl Service {
         let settings = [
             ("address", "1 Example Street"),
             ("name", "Corner Books"),
+            ("country", "DE"),
+            ("vat", "DE 7"),
             ("tax_number", "DE123456789"),
             ("email", "shop@example.org"),
             ("url", &url),

@@ -20,9 +20,9 @@ pub const TEST_SERIES_PREFIX: &str = "TEST-";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Hold {
-    /// The settings lack the shop's name, address or tax number.
+    /// The settings lack the shop's name, address or tax number, or a tax rate.
     ShopDetails,
-    /// The customer's data can't be read.
+    /// The customer's data can't be read, or lack an address that the invoice has to show.
     Customer,
 }
 
@@ -234,6 +234,13 @@ impl Order {
             Fulfilment::Placed => paid_ms(),
             Fulfilment::Cancelled => paid_ms().filter(|paid_ms| *paid_ms <= self.reached_ms()),
         }
+    }
+
+    /// Whether the first invoice waits for details of the customer.
+    pub fn awaits_invoice_recipient(&self) -> bool {
+        self.invoice().is_none()
+            && !self.has_event(&EventKind::Erased)
+            && matches!(self.document_hold(), Some((_, Hold::Customer)))
     }
 
     /// Why the document that is due waits, and since when, in Unix milliseconds. `None` unless an attempt has recorded that.

@@ -33,7 +33,7 @@ pub const MISSING: &str = "waiting:missing";
 /// The tally of orders that lack only their release. Its parts are their [`release_keys`].
 pub const COMPLETE: &str = "waiting:complete";
 
-const VERSION: u8 = 2;
+const VERSION: u8 = 3;
 
 /// The contribution of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

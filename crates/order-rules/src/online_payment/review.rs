@@ -1,7 +1,8 @@
 //! Decides when the refunds and disputes of a payment are read again, and what follows from them.
 //!
 //! The provider never calls the shop, and limits the number of reads. So a payment is reviewed before its books leave, and at
-//! growing intervals while a refund or a dispute can change.
+//! growing intervals while a refund or a dispute can change. New ones are found in the lists of the whole account, which take a few
+//! reads however many orders there are.
 
 use super::{is_disputed, pending_cents};
 use crate::balances::cards_in_circulation;
@@ -36,8 +37,7 @@ pub fn payment(order: &Order) -> Option<&ProviderId> {
     // A refund that staff have recorded for a completed order may be one from the provider's dashboard.
     let is_money = |booking: Booking| booking.is_by_hand() && booking.method != Some(Method::StoreCredit);
     let has_refund_by_hand = order.valid_bookings(Direction::Refund).any(|one| is_money(one.booking));
-    let is_closed = order.has_event(&EventKind::Erased) || has_refund_by_hand;
-    (!is_closed || !is_completed(order) || due_ms(order).is_some()).then_some(&charge.payment)
+    (!has_refund_by_hand || !is_completed(order) || due_ms(order).is_some()).then_some(&charge.payment)
 }
 
 /// The time of the next scheduled review, in Unix milliseconds.
@@ -69,6 +69,16 @@ pub fn due_ms(order: &Order) -> Option<u64> {
         (age_ms < window_ms).then_some(SETTLED_INTERVALS_MS)?
     };
     Some(news_ms + age_ms + age_ms.clamp(shortest_ms, longest_ms))
+}
+
+/// Whether the order has a record of the refund or the dispute with this id.
+pub fn is_recorded(order: &Order, id: &ProviderId) -> bool {
+    order.payment_events().any(|event| match event {
+        PaymentEvent::RefundPending(refund) | PaymentEvent::Refunded(refund) => refund.id == *id,
+        PaymentEvent::RefundStopped(Obstacle::Failure(refund)) => refund == id,
+        PaymentEvent::Disputed(dispute) => dispute.id == *id,
+        _ => false,
+    })
 }
 
 /// Whether the order has come into its state without a review.

@@ -6,6 +6,7 @@ use crate::ledger::join;
 use crate::online_payment::rounds::ROUND_MS;
 use crate::online_payment::steps::{self, Answer, Call, PaymentStep};
 use crate::online_payment::{automatic_refund, bookable_cents, obstacles, payment_url, review};
+use crate::step_obstacle::{StepObstacle, Warning, is_stopped_as_test, step_obstacle};
 use crate::tasks::{PAYMENT_WAIT_MS, Task, ToDo, is_completed, is_open, mails, tasks};
 use domain::balance::BalanceId;
 use domain::booking::{Booking, Direction, Method};
@@ -284,4 +285,15 @@ fn a_card_that_pays_a_part_ends_the_round_unless_no_other_can_begin() {
     assert_eq!(after_reading(&order, SessionState::Expired, PAYMENT_WINDOW_MS), PaymentStep::Record(ending.clone()));
     add(&mut order, ending);
     assert_eq!((steps::first(&order), order.sold_cents()), (PaymentStep::Call(Call::Open), 2400));
+}
+
+#[test]
+fn a_test_payment_stops_a_packed_order_only_in_a_public_shop() {
+    let mut order = opened(true);
+    add(&mut order, PaymentEvent::Charged(Charge { session: id("cs"), payment: id("pi"), cents: 2400, is_test: true }));
+    // Real money for the rest does not pay for the books.
+    assert!(book(&mut order, Direction::Payment, Method::Cash));
+    order.advances.push(FulfilmentStep { to: Fulfilment::Packed, ..shipped().advances[0] });
+    assert_eq!(step_obstacle(&order, Fulfilment::Shipped), Some(StepObstacle::Warning(Warning::TestPayment)));
+    assert_eq!([true, false].map(|is_public| is_stopped_as_test(&order, is_public)), [true, false]);
 }

@@ -3,7 +3,7 @@
 use super::currency::Currency;
 use super::items::{self, one_line};
 use super::schema::LOCALES;
-use crate::{Failure, ProviderId, RefundRequest, SessionRequest};
+use crate::{Failure, ProviderId, RefundRequest, ReversalKind, SessionRequest};
 use domain::online_payment::RefundKey;
 
 /// The longest page of a list that Stripe allows.
@@ -92,6 +92,10 @@ impl Request {
         Self::new(Method::Get, &["checkout", "sessions"]).with("limit", "1")
     }
 
+    pub(super) fn session_of(payment: &ProviderId) -> Self {
+        Self::new(Method::Get, &["checkout", "sessions"]).with("payment_intent", payment)
+    }
+
     pub(super) fn list_sessions(since_ms: u64, cursor: Option<&str>) -> Self {
         Self::new(Method::Get, &["checkout", "sessions"])
             .with("created[gte]", &(since_ms / 1000))
@@ -106,6 +110,17 @@ impl Request {
     pub(super) fn list(kind: &str, payment: &ProviderId, cursor: Option<&str>) -> Self {
         Self::new(Method::Get, &[kind])
             .with("payment_intent", payment)
+            .with("limit", &PAGE_SIZE)
+            .with_optional("starting_after", cursor)
+    }
+
+    pub(super) fn list_reversals(kind: ReversalKind, since_ms: u64, cursor: Option<&str>) -> Self {
+        let path = match kind {
+            ReversalKind::Refund => "refunds",
+            ReversalKind::Dispute => "disputes",
+        };
+        Self::new(Method::Get, &[path])
+            .with("created[gte]", &(since_ms / 1000))
             .with("limit", &PAGE_SIZE)
             .with_optional("starting_after", cursor)
     }

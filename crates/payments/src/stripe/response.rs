@@ -3,12 +3,12 @@
 use super::api::is_loopback;
 use super::currency::Currency;
 use super::schema::{
-    DisputeObject, DisputeStatus, ListObject, PaymentStatus, RefundObject, RefundStatus, SessionObject, SessionStatus,
-    known,
+    DisputeObject, DisputeStatus, ListObject, PaymentStatus, RefundObject, RefundStatus, ReversalObject, SessionObject,
+    SessionStatus, known,
 };
 use crate::{
-    Charge, Dispute, DisputeState, Failure, PaidSession, PaymentQuery, ProviderId, Refund, RefundState, Session,
-    SessionState,
+    Charge, Dispute, DisputeState, Failure, PaidSession, PaymentQuery, ProviderId, Refund, RefundState, Reversal,
+    Session, SessionState,
 };
 use serde::de::{DeserializeOwned, IgnoredAny};
 use url::Url;
@@ -80,6 +80,16 @@ impl Response {
         let cursor = list.cursor(|dispute| &dispute.id)?;
         let items = list.data.into_iter().map(DisputeObject::into_dispute).collect::<Result<_, _>>()?;
         Ok(Page { items, cursor })
+    }
+
+    /// Reads only the ids, so that an unknown state of another program's payment hides nothing.
+    pub(super) fn reversals(&self) -> Result<Page<Reversal>, Failure> {
+        let list: ListObject<ReversalObject> = self.object()?;
+        let cursor = list.cursor(|reversal| &reversal.id)?;
+        let read = |object: ReversalObject| {
+            Some(Reversal { id: ProviderId(object.id), payment: ProviderId(object.payment_intent?) })
+        };
+        Ok(Page { items: list.data.into_iter().filter_map(read).collect(), cursor })
     }
 
     /// Checks that this is a list, of anything.

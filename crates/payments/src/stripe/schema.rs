@@ -96,6 +96,13 @@ pub(super) struct DisputeObject {
     pub(super) balance_transactions: Vec<BalanceTransactionObject>,
 }
 
+/// What a refund and a dispute have in common.
+#[derive(Deserialize)]
+pub(super) struct ReversalObject {
+    pub(super) id: String,
+    pub(super) payment_intent: Option<String>,
+}
+
 #[derive(Deserialize)]
 pub(super) struct BalanceTransactionObject {
     /// Negative if the shop pays. It is in the currency of the account, and without the fee.

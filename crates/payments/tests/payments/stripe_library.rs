@@ -7,8 +7,8 @@
 mod schema;
 
 use crate::support::{OWN_PAYMENTS, connect, order, pay, refund};
-use payments::Provider as _;
 use payments::stripe::API_VERSION;
+use payments::{Provider as _, ReversalKind};
 use serde::de::{self, DeserializeOwned, Visitor, value};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -86,9 +86,13 @@ async fn record_requests() -> Vec<Value> {
         assert!(double.refund_in_dashboard(&payment.0, 1).is_some());
     }
     stripe.paid_sessions(OWN_PAYMENTS).await.expect("the sessions");
+    stripe.paid_session(OWN_PAYMENTS, &payment).await.expect("an answer").expect("its session");
     stripe.find("paid", 0).await.expect("a search");
     stripe.refunds(&payment).await.expect("the refunds");
     stripe.disputes(&payment).await.expect("the disputes");
+    for kind in [ReversalKind::Refund, ReversalKind::Dispute] {
+        stripe.reversals(kind, 0).await.expect("the account's list");
+    }
     connect(&double, READ_ONLY_KEY).check().await.expect_err("it may not write");
 
     let requests = double.requests();
@@ -110,9 +114,9 @@ async fn adapter_uses_only_names_of_the_api_with_stripe_library() {
             "List": names::<schema::ListObject<Value>>(),
             "Session": names::<schema::SessionObject>(),
             "CustomerDetails": names::<schema::CustomerDetailsObject>(),
-            "Dispute": names::<schema::DisputeObject>(),
+            "Dispute": ([names::<schema::DisputeObject>(), names::<schema::ReversalObject>()].concat()),
             "BalanceTransaction": names::<schema::BalanceTransactionObject>(),
-            "Refund": names::<schema::RefundObject>(),
+            "Refund": ([names::<schema::RefundObject>(), names::<schema::ReversalObject>()].concat()),
             "Error": names::<schema::ErrorObject>(),
         },
         "values": {

@@ -1,7 +1,6 @@
 //! The fields with which a page asks for each setting. A setting that is not named here gets the plain field of its kind.
 
 use super::page::Entries;
-use super::submission::INVOICE_QUESTION;
 use super::{choices, shop_fields};
 use desk::access::Desk;
 use domain::discount::DiscountReason;
@@ -47,11 +46,12 @@ pub(super) fn of_setting(desk: &Desk, entries: &Entries, lock: Option<CurrencyLo
             choice(&[("", words.no_tax_mode()), (TAX_INCLUDED, words.tax_included()), (TAX_ADDED, words.tax_added())])
                 .with_class("half")
         }
-        Setting::InvoiceFor => choice(&[
-            ("", words.invoice_not_set()),
-            (EVERYONE, words.invoice_for_everyone()),
-            (STAFF, words.invoice_for_staff()),
-        ]),
+        Setting::InvoiceFor => {
+            // Saving the page must not turn the default into a choice.
+            let staff = if plain.value == STAFF { STAFF } else { "" };
+            let field = choice(&[(staff, words.invoice_for_staff()), (EVERYONE, words.invoice_for_everyone())]);
+            Field { hint: words.invoice_for_hint().into(), ..field }
+        }
         Setting::CollectionDays | Setting::LapseDays => collection_field(entries, texts, setting),
         Setting::Language => {
             let languages = Language::choices().map(|language| (language.tag(), language.name()));
@@ -75,20 +75,6 @@ pub(super) fn of_setting(desk: &Desk, entries: &Entries, lock: Option<CurrencyLo
         _ => plain,
     };
     vec![field]
-}
-
-/// Returns the question for a shop that has no delivery rate yet, and has not said who may pay by invoice.
-pub(super) fn invoice_question(entries: &Entries, texts: Texts) -> Option<Field> {
-    let is_open =
-        entries.draft.stored[&Setting::Delivery].is_empty() && entries.draft.texts[&Setting::InvoiceFor].is_empty();
-    let words = texts.desk_settings();
-    let answers = choices::pairs([(STAFF, words.invoice_for_staff()), (EVERYONE, words.invoice_for_everyone())]);
-    let answer = entries.submission.invoice_answer.as_deref().unwrap_or(STAFF);
-    is_open.then(|| Field {
-        control: Control::Choice(choices::select(answers, answer)),
-        hint: texts.rates().invoice_hint().into(),
-        ..Field::new(INVOICE_QUESTION, texts.rates().invoice_question())
-    })
 }
 
 /// An order lapses after the days to collect, so the two settings are one number and a tick box.

@@ -80,8 +80,8 @@ impl Entries {
 
     /// Whether the page needs a section: for its entries, or for a mistake that has to be corrected there.
     fn needs(&self, section: SettingsSection) -> bool {
-        // The form of another section fills these two in by itself, and does so again.
-        let is_implied = |setting| self.section.is_some() && matches!(setting, Setting::TaxMode | Setting::InvoiceFor);
+        // The form of another section fills this one in by itself, and does so again.
+        let is_implied = |setting| self.section.is_some() && setting == Setting::TaxMode;
         let is_wrong = |setting: &Setting| {
             self.draft.conflicts.contains(setting) || self.errors.iter().any(|error| error.setting == *setting)
         };
@@ -244,7 +244,6 @@ impl SectionView {
             !entries.is_sent(Setting::Delivery) && entries.field(desk.texts, Setting::Delivery).error.is_empty();
         self.rates = RatesView::new(desk, &entries.draft).filter(|_| is_stored);
         if self.rates.is_none() {
-            self.fields.extend(fields::invoice_question(entries, desk.texts));
             let questioned = entries.submission.questioned_amounts.clone();
             self.hidden.extend(questioned.map(|amounts| (AMOUNTS_QUESTIONED.to_owned(), amounts)));
             self.add_table(desk, Table::Delivery, entries);

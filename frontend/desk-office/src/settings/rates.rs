@@ -4,9 +4,9 @@
 //! colleague's change in the meantime is a conflict.
 
 use super::page::{Entries, SettingsPage};
-use super::submission::{Fields, INVOICE_QUESTION, Submission, take_rows};
+use super::submission::{Fields, Submission, take_rows};
 use super::table::Columns;
-use super::{address_after, fields, save_submission};
+use super::{address_after, save_submission};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
@@ -121,7 +121,6 @@ struct RateForm {
     shown: String,
     /// `None` for a new rate.
     position: Option<usize>,
-    invoice_answer: Option<String>,
 }
 
 impl RatePage {
@@ -145,9 +144,6 @@ impl RatePage {
         }
         let codes = cells(0, &[Column::PostalCodes]).into_iter();
         fields.extend(codes.map(|field| Field { hint: texts.rates().limits_hint().into(), ..field.with_class("") }));
-        let mut entries = Entries::from_store(&desk.shop, None);
-        entries.submission.invoice_answer.clone_from(&form.invoice_answer);
-        fields.extend(fields::invoice_question(&entries, texts));
         let title = if form.position.is_some() { texts.rates().edit() } else { texts.desk_settings().add_delivery() };
         let steps = (1..rows.len()).flat_map(|index| cells(index, &[Column::Minimum, Column::Price]));
         let page = Self {
@@ -192,7 +188,7 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
         row.set(Column::Country, settings.text(Setting::Country));
         vec![row]
     };
-    Ok(RatePage::show(&desk, RateForm { baseline, shown, position, invoice_answer: None }, rows, &[]))
+    Ok(RatePage::show(&desk, RateForm { baseline, shown, position }, rows, &[]))
 }
 
 /// Saves, moves or removes one rate.
@@ -205,7 +201,6 @@ pub(crate) async fn change(AdministratorForm(desk, mut fields): AdministratorFor
         baseline: fields.remove("baseline").unwrap_or_default(),
         shown: fields.remove(SHOWN).ok_or_else(|| Problem::missing(SHOWN, "delivery.shown is missing."))?,
         position,
-        invoice_answer: fields.remove(INVOICE_QUESTION),
     };
     let mut list = RateList::read(&form.shown, desk.texts).ok_or_else(|| no_such_rate(&desk))?;
     let mut removed = None;
@@ -223,8 +218,7 @@ pub(crate) async fn change(AdministratorForm(desk, mut fields): AdministratorFor
     let section = SettingsSection::Delivery;
     let texts =
         [("section", section.name().into()), ("baseline", form.baseline), (Setting::Delivery.name(), list.to_text())];
-    let texts = texts.into_iter().chain(form.invoice_answer.map(|answer| (INVOICE_QUESTION, answer)));
-    let submission = Submission::read(&desk, texts.map(|(name, text)| (name.to_owned(), text)).collect(), &settings)?;
+    let submission = Submission::read(&desk, texts.map(|(name, text)| (name.to_owned(), text)).into(), &settings)?;
     Ok(match (save_submission(&desk, &submission).await, removed) {
         (Err(unsaved), _) => unsaved.show(&desk, submission).await,
         (Ok(draft), None) => see_other(&address_after(&submission, &draft)),

@@ -24,8 +24,6 @@ pub(super) const CURRENCY_CODE: &str = "currency.code";
 pub(super) const RATE_QUESTIONED: &str = "vat.questioned";
 /// The hidden field with the amounts of delivery rates that the page has questioned.
 pub(super) const AMOUNTS_QUESTIONED: &str = "delivery.questioned";
-/// The field that asks a shop with its first delivery rate who may pay by invoice.
-pub(super) const INVOICE_QUESTION: &str = "delivery.invoice_for";
 /// Maximum rows of a table. No text of a setting has room for more.
 const MAX_ROWS: usize = 4_000;
 
@@ -77,8 +75,6 @@ pub(super) struct Submission {
     pub(super) has_questioned_rate: bool,
     /// The value of [`AMOUNTS_QUESTIONED`] for the next page.
     pub(super) questioned_amounts: Option<String>,
-    /// What was chosen in [`INVOICE_QUESTION`].
-    pub(super) invoice_answer: Option<String>,
 }
 
 impl Submission {
@@ -100,7 +96,6 @@ impl Submission {
         for table in Table::ALL {
             submission.read_table(&mut fields, table, settings, currency, texts);
         }
-        submission.read_invoice_answer(&mut fields);
         submission.has_proposals = add_proposals(&mut fields, settings, currency);
         submission.read_currency(&mut fields, currency, texts);
         submission.question_amounts(&mut fields, settings, currency, texts);
@@ -154,16 +149,6 @@ impl Submission {
             }
         };
         self.tables.insert(table, TypedRows { shown, rows, errors });
-    }
-
-    /// Takes the answer about invoices, if the form saves a delivery rate. A choice in the section of payments goes first.
-    fn read_invoice_answer(&mut self, fields: &mut Fields) {
-        self.invoice_answer = fields.remove(INVOICE_QUESTION);
-        let has_rates = fields.get(Setting::Delivery.name()).is_some_and(|text| !text.is_empty());
-        let has_choice = fields.get(Setting::InvoiceFor.name()).is_some_and(|text| !text.is_empty());
-        if let Some(answer) = self.invoice_answer.clone().filter(|_| has_rates && !has_choice) {
-            fields.insert(Setting::InvoiceFor.name().into(), answer);
-        }
     }
 
     /// Asks once about new delivery prices that look like slips.

@@ -238,7 +238,8 @@ async fn render(desk: &Desk, order: &Order, occasion: Occasion) -> HttpResponse 
     };
     let settings = shop.settings.current();
     let times = Times::new(texts, &settings);
-    let next = NextAction::from_order(order);
+    let next =
+        if shop.orders.is_stopped_as_test(order) { NextAction::CancelTest } else { NextAction::from_order(order) };
     let also: Vec<String> = order.also.iter().map(|number| number.short()).collect();
     let mut returns: Vec<ReturnForm> = lines
         .iter()

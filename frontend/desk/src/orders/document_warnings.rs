@@ -3,11 +3,12 @@
 use crate::access::Desk;
 use crate::setup;
 use document_text::MissingCharacters;
-use domain::OrderNumber;
 use domain::billing::Hold;
+use domain::customer::Country;
 use domain::order::Order;
+use domain::{Fulfilment, OrderNumber};
 use settings::Setting;
-use text::Texts;
+use text::{Texts, countries};
 
 /// Maximum characters that a warning names.
 const MAX_CHARACTERS: usize = 12;
@@ -22,22 +23,42 @@ pub(super) struct DocumentWarning {
 /// Returns the warnings about the documents of an order.
 pub(super) async fn for_order(desk: &Desk, order: &Order) -> Vec<DocumentWarning> {
     let mut warnings = Vec::new();
+    let address = address_warning(desk, order).await;
     match order.document_hold() {
         Some((_, Hold::ShopDetails)) => {
             let missing = setup::document_warnings(&desk.settings(), desk.texts).into_iter();
             warnings.extend(missing.map(|one| DocumentWarning { text: one.text, setting: Some(one.setting) }));
         }
-        Some((_, Hold::Customer)) => {
+        Some((_, Hold::Customer)) if address.is_none() => {
             warnings.push(DocumentWarning { text: desk.texts.desk_documents().needs_customer().into(), setting: None });
         }
-        None => (),
+        Some((_, Hold::Customer)) | None => (),
     }
-    warnings
-        .extend(address_warning(desk, order).await.map(|text| DocumentWarning { text: text.into(), setting: None }));
+    warnings.extend(rate_warning(desk, order));
+    warnings.extend(address.map(|text| DocumentWarning { text: text.into(), setting: None }));
     if let Some(missing) = desk.shop.orders.documents.missing_characters(order).await {
         warnings.push(DocumentWarning { text: font_warning(desk.texts, &[order.number], &missing), setting: None });
     }
     warnings
+}
+
+fn rate_warning(desk: &Desk, order: &Order) -> Option<DocumentWarning> {
+    let (settings, texts) = (desk.settings(), desk.texts);
+    let gets_invoice = order.document_due().is_some() || order.fulfilment() == Fulfilment::Placed;
+    let class = settings.class_without_rate(order).filter(|_| gets_invoice)?;
+    let Some(home) = settings.country() else {
+        return Some(DocumentWarning {
+            text: texts.desk_documents().needs_country().into(),
+            setting: Some(Setting::Country),
+        });
+    };
+    // A country without rates of its own gets those of the shop's country.
+    let has_rates = |country: &Country| settings.pricing.tax_rates.0.iter().any(|line| line.place.country == *country);
+    let country = order.taxes().country.filter(has_rates).unwrap_or(home);
+    let text = texts
+        .desk_documents()
+        .needs_rate(setup::tax_class_name(texts, &class), countries::name(country, texts.language));
+    Some(DocumentWarning { text, setting: Some(Setting::Vat) })
 }
 
 /// Says what to do about an invoice that needs the buyer's address, and lacks it.

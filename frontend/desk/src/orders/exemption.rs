@@ -8,7 +8,7 @@ use crate::page::PageResult;
 use actix_web::web::Path;
 use domain::event::EventKind;
 use domain::order::Order;
-use domain::tax::{Exemption, Taxes};
+use domain::tax::Exemption;
 use domain::{Fulfilment, ProblemKind};
 use order_rules::events::with_event;
 use serde::Deserialize;
@@ -23,8 +23,6 @@ pub(super) struct TaxPart {
     pub(super) hint: &'static str,
     /// How much an exemption sends back to the customer's card.
     pub(super) refund: Option<String>,
-    /// A warning about a class of the order that has no rate.
-    pub(super) warning: Option<String>,
 }
 
 impl TaxPart {
@@ -48,7 +46,6 @@ impl TaxPart {
                 texts.tax().exemption_keeps_total()
             },
             refund: tax_paid_online(order).map(|cents| texts.desk_online().will_refund_tax(desk.money(cents))),
-            warning: missing_rate(desk, order, &taxes).filter(|_| is_open),
         }
     }
 }
@@ -58,17 +55,6 @@ fn tax_paid_online(order: &Order) -> Option<u64> {
     let exempt = || with_event(order, EventKind::Exempted(Some(Exemption::Export)));
     let cents = order.is_paid_online().then(|| order.total_cents().saturating_sub(exempt().total_cents()));
     cents.filter(|cents| *cents > 0)
-}
-
-/// The invoice takes the rates of its day, so a rate that has been added since the sale counts.
-fn missing_rate(desk: &Desk, order: &Order, taxes: &Taxes) -> Option<String> {
-    let settings = desk.settings();
-    let own_rates = settings.pricing.taxes(None, settings.today(), &desk.shop.currency).rates;
-    let mut classes = order.open_lines().map(|line| taxes.class(line.item));
-    let class = classes.find(|class| !taxes.rates.contains_key(class) && !own_rates.contains_key(class))?;
-    let matters = !taxes.is_added && !taxes.rates.is_empty() && taxes.exemption.is_none();
-    let country = settings.country().filter(|_| matters)?;
-    Some(desk.texts.tax().class_without_rate(&class, country))
 }
 
 #[derive(Default, Deserialize)]

@@ -20,6 +20,8 @@ pub(crate) enum NextAction {
     CancelUndeliverable,
     /// The online payment went back before the books left.
     CancelPaidBack,
+    /// A public shop was paid with a test card.
+    CancelTest,
     /// Record a payment or a refund.
     Book(Direction),
     /// Nothing, until the customer has paid online.
@@ -66,7 +68,7 @@ impl NextAction {
     }
 
     pub(super) const fn is_cancellation(self) -> bool {
-        matches!(self, Self::Cancel | Self::CancelUndeliverable | Self::CancelPaidBack)
+        matches!(self, Self::Cancel | Self::CancelUndeliverable | Self::CancelPaidBack | Self::CancelTest)
     }
 }
 
@@ -115,7 +117,7 @@ impl StepButton {
             _ => words.ship_hint().into(),
         };
         let is_next = matches!(next, NextAction::Pack | NextAction::Ship | NextAction::HandOver);
-        prohibition(order, to).is_none().then_some(Self {
+        (next != NextAction::CancelTest && prohibition(order, to).is_none()).then_some(Self {
             to,
             copies,
             doubt: payment_doubt(order, to),

@@ -46,6 +46,12 @@ impl TrackingFields {
     /// Reads the tracking of an order. A number that another customer's parcel has is refused until it is sent a second time.
     pub(super) async fn read(self, desk: &Desk, order: &Order) -> Result<Option<Tracking>, Rejection> {
         let tracking = self.clone().parse(desk.texts)?;
+        if let Some(tracking) = tracking.clone()
+            && desk.shop.orders.erasable_tracking(order, tracking).await.is_err()
+        {
+            let text = desk.texts.parcels().personal_link().into();
+            return Err(Rejection::Tracking(Box::new(Self { invalid: "number", ..self }), text));
+        }
         let number = tracking.as_ref().map_or("", Tracking::number);
         if ["", &self.confirmed, order.tracking().map_or("", Tracking::number)].contains(&number) {
             return Ok(tracking);

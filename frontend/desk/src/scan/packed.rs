@@ -11,7 +11,7 @@ use crate::orders::outcome::refusal;
 use actix_web::http::StatusCode;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OrderNumber};
-use order_rules::step_obstacle::{has_test_money, step_obstacle};
+use order_rules::step_obstacle::step_obstacle;
 use shop::order_reader::listing::{ListedOrder, Tab};
 use shop::orders::packing::{StaffStep, copies_to_pack};
 
@@ -109,7 +109,7 @@ impl ListEditor<'_> {
 
 /// Whether handing over is all that is left to do, or has just been done.
 fn is_ready(order: &Order) -> bool {
-    let is_next = NextAction::from_order(order) == NextAction::HandOver && !has_test_money(order);
+    let is_next = NextAction::from_order(order) == NextAction::HandOver;
     (is_next || order.fulfilment() == Fulfilment::Shipped) && step_obstacle(order, Fulfilment::Shipped).is_none()
 }
 

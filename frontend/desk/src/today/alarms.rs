@@ -156,7 +156,11 @@ fn order_payment_alarm(desk: &Desk) -> Option<Alarm> {
     if matches!(desk.shop.orders.payments.known_status(), Status::Failing(_)) {
         return None;
     }
-    let (number, failure) = desk.shop.orders.payments.troubled_order()?;
+    let Some((number, failure)) = desk.shop.orders.payments.troubled_order() else {
+        let text = desk.texts.desk_online().reversals_unread().into();
+        let alarm = Alarm::with_link(text, Setting::StripeKey.href(), desk.texts.desk_today().check_setting());
+        return desk.shop.orders.online_payments.are_reversals_refused().then_some(alarm);
+    };
     let text = online::trouble(desk.texts, &number.short(), &failure);
     Some(Alarm::with_link(text, format!("/desk/orders/{number}"), desk.texts.desk_online().open_order()))
 }

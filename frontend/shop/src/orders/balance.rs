@@ -82,10 +82,14 @@ impl PaymentRequest {
                 Some(invoice) => invoice.printed_due_day().map(str::to_owned),
                 None => last_day_to_pay(settings, order).filter(|_| is_awaited).map(|day| texts.day(day)),
             };
+            let bank = match settings.text(Setting::Bank) {
+                "" => texts.payments().ask_for_bank(),
+                bank => bank,
+            };
             let transfer = [
                 (texts.payments().reference(), reference),
                 (texts.payments().last_day(), last_day.unwrap_or_default()),
-                (texts.payments().bank(), settings.text(Setting::Bank).to_owned()),
+                (texts.payments().bank(), bank.to_owned()),
             ];
             let given = transfer.into_iter().filter(|(_, value)| !value.is_empty());
             facts.extend(given.map(|(label, value)| Fact { label, value }));

@@ -40,6 +40,8 @@ enum AddresseeState {
     Ready(Option<CustomerId>),
     /// The data are lost, or encrypted with other secrets.
     Unreadable,
+    /// The invoice has to show an address, and the customer has given none.
+    Incomplete,
 }
 
 /// The invoices and credit notes of orders, and their tax.
@@ -146,7 +148,7 @@ impl Documents {
         let order = self.assess(order).await?;
         let Some(due) = order.document_due() else { return Ok(order) };
         let settings = self.settings.loaded().await?;
-        if settings.missing_for_documents().next().is_some() {
+        if settings.missing_for_documents().next().is_some() || settings.class_without_rate(&order).is_some() {
             return self.hold(order, due.index, Hold::ShopDetails).await;
         }
         let currency = match order.invoice() {
@@ -199,6 +201,9 @@ impl Documents {
         let Some(customer) = self.customers.load::<Customer>(id).await? else {
             return Ok(AddresseeState::Unreadable);
         };
+        if self.settings.current().lacks_buyer_address(&customer, order.payable_amounts().total_cents()) {
+            return Ok(AddresseeState::Incomplete);
+        }
         let mut addressee = self.recipient_for(order, &customer);
         addressee.taxed_zip_code =
             taxes::taxed_zip_code(&self.settings.current(), order, Destination::from_customer(&customer).as_ref());

@@ -2,6 +2,7 @@
 //!
 //! The work can stop after any step, so a page may give up on it: the outbox does the rest.
 
+mod reversals;
 mod review;
 mod session_request;
 
@@ -24,6 +25,7 @@ use serve::{KeyedLock, clock};
 use session_request::session_request;
 use settings::{SettingsStore, ShopSettings};
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use std::time::Instant;
 use tier_clients::orders::Orders;
 use tokio::sync::Semaphore;
@@ -67,6 +69,7 @@ pub struct OnlinePayments {
     queues: Arc<Queues>,
     payments: Arc<Payments>,
     limits: PaymentLimits,
+    are_reversals_refused: AtomicBool,
 }
 
 impl OnlinePayments {
@@ -84,6 +87,7 @@ impl OnlinePayments {
             queues: Arc::clone(queues),
             payments: Arc::clone(payments),
             limits: PaymentLimits::default(),
+            are_reversals_refused: AtomicBool::default(),
         }
     }
 

@@ -28,6 +28,7 @@ impl OrderService {
     pub(crate) async fn run_outbox(self: Arc<Self>) {
         serve::task::spawn(Arc::clone(&self).run_mail_queue());
         serve::task::spawn(Arc::clone(&self).follow_settings());
+        serve::task::spawn(Arc::clone(&self.online_payments).watch_reversals());
         loop {
             serve::idle::pause(POLL_INTERVAL).await;
             while self.do_due_tasks().await {}

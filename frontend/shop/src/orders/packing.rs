@@ -10,7 +10,7 @@ use domain::order::{Latest, Order};
 use domain::tracking::{Tracking, TrackingChange};
 use domain::{Fulfilment, ItemId, OperatorName, Problem, ProblemKind};
 use order_rules::events::takes_tracking;
-use order_rules::step_obstacle::{StepObstacle, step_obstacle};
+use order_rules::step_obstacle::{Prohibition, StepObstacle, is_stopped_as_test, step_obstacle};
 use order_rules::uncollected;
 use settings::ShopSettings;
 
@@ -48,6 +48,7 @@ impl OrderService {
         if step.has_other_lines() {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
+        self.check_real_money(step.order, to)?;
         let is_reviewed = self.review_payment(step.order, to).await?;
         if to == Fulfilment::Packed {
             Box::pin(split_delivery::finish_moves(&self.orders, step.order)).await?;
@@ -62,6 +63,19 @@ impl OrderService {
             order = self.record_author(order, step.by.clone()).await;
         }
         Ok(order)
+    }
+
+    /// Whether an order can only be cancelled, because it was paid with a test card.
+    pub fn is_stopped_as_test(&self, order: &Order) -> bool {
+        is_stopped_as_test(order, self.settings.current().is_public())
+    }
+
+    fn check_real_money(&self, order: &Order, to: Fulfilment) -> Result<(), Prohibition> {
+        if to != Fulfilment::Cancelled && self.is_stopped_as_test(order) {
+            Err(Prohibition::TestPayment)
+        } else {
+            Ok(())
+        }
     }
 
     /// Asks the payment provider before books leave. Returns whether it has answered, and fails if its news stand in the way.
@@ -80,6 +94,7 @@ impl OrderService {
 
     /// Marks an order as shipped or collected. The tracking is recorded first, because the step releases the customer's mail.
     pub async fn ship_order(&self, step: StaffStep<'_>, tracking: Option<Tracking>) -> Result<Order, Problem> {
+        self.check_real_money(step.order, Fulfilment::Shipped)?;
         if tracking.is_some() && !step.has_other_lines() {
             self.record_tracking(step.order, tracking, step.by).await?;
         }
@@ -97,9 +112,22 @@ impl OrderService {
             let detail = "Only a delivery that is packed or shipped can have a tracking number: nothing was changed.";
             return Err(Problem::definite(409, ProblemKind::StepNotAllowed, detail));
         }
+        let tracking = match tracking {
+            Some(tracking) => Some(self.erasable_tracking(order, tracking).await?),
+            None => None,
+        };
         let tracking = tracking.map(|tracking| tracking.for_shop_in(self.settings.current().country()));
         let change = TrackingChange { tracking, is_late: order.fulfilment() == Fulfilment::Shipped };
         self.orders.add_event(order, EventKind::Tracked(Box::new(change)), by.clone()).await
+    }
+
+    /// Drops a new link that has details of the customer. Fails with 422 if the tracking has no number either.
+    pub async fn erasable_tracking(&self, order: &Order, tracking: Tracking) -> Result<Tracking, Problem> {
+        let is_new = !["", order.tracking().map_or("", Tracking::pasted_link)].contains(&tracking.pasted_link());
+        if !is_new || !self.reader.customer(order).await.is_some_and(|customer| tracking.link_reveals(&customer)) {
+            return Ok(tracking);
+        }
+        tracking.without_link().ok_or_else(|| Problem::invalid("link", text::ENGLISH.parcels().personal_link()))
     }
 
     /// Returns the carrier of the latest order that names one.
@@ -149,6 +177,7 @@ impl OrderService {
         if step.has_other_lines() || !(is_repetition || is_as_shown) {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
+        self.check_real_money(step.order, Fulfilment::Shipped)?;
         let order = self.record_booking(step.order, payment, step.by).await?;
         self.advance_order(StaffStep { order: &order, ..step }, Fulfilment::Shipped).await
     }

@@ -1,5 +1,5 @@
 //! `/shop/{page}`: the shop's own pages, such as the imprint. Their texts are settings of the desk. The page about
-//! shipping also lists the costs of a delivery.
+//! shipping also lists the costs of a delivery and the ways to pay.
 
 use super::delivery_costs::{self, CostRow};
 use super::old_address;
@@ -8,11 +8,13 @@ use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use askama::Template;
+use domain::customer::Handover;
 use domain::{Problem, ProblemKind};
-use settings::Setting;
 use settings::appearance::Rendition;
 use settings::legal_text::{Paragraph, paragraphs};
+use settings::{Setting, ShopSettings, payment_method};
 use shop::Shop;
+use text::Texts;
 use web::brand::logo_href;
 use web::failure::PageResult;
 use web::page::{Frame, page};
@@ -26,7 +28,25 @@ struct LegalPage {
     /// The costs of a delivery, and whether they include tax. Only the page about shipping has them.
     costs: Vec<CostRow>,
     tax: &'static str,
+    payments: Vec<PaymentList>,
     paragraphs: Vec<Paragraph>,
+}
+
+/// The ways to pay that the checkout offers for one kind of handover.
+struct PaymentList {
+    heading: &'static str,
+    methods: Vec<&'static str>,
+}
+
+impl PaymentList {
+    fn new(settings: &ShopSettings, handover: Handover, texts: Texts) -> Self {
+        let heading = match handover {
+            Handover::Collection => texts.payments().methods_for_collection(),
+            Handover::Delivery => texts.payments().methods_for_delivery(),
+        };
+        let label = |method| payment_method::label(method, handover, texts);
+        Self { heading, methods: settings.payment_methods(handover).into_iter().map(label).collect() }
+    }
 }
 
 #[derive(Template)]
@@ -60,6 +80,11 @@ pub(super) async fn show(shop: Data<Shop>, name: Path<String>, request: HttpRequ
             settings.pricing.tax_in_prices(&settings.tax_classes(), settings.today(), &shop.currency),
             texts,
         ),
+        payments: settings
+            .handovers()
+            .filter(|_| is_shipping)
+            .map(|handover| PaymentList::new(&settings, handover, texts))
+            .collect(),
         paragraphs: paragraphs(settings.text(shown)),
     };
     Ok(page(StatusCode::OK, &legal))

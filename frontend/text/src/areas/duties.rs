@@ -75,8 +75,8 @@ texts! {
             en "We need a billing address for invoices over €250. Please enter one.",
             de "Für Rechnungen über 250 € benötigen wir eine Rechnungsanschrift. Bitte geben Sie sie ein.";
         add_address:
-            en "Invoices over €250 must show the buyer’s address. Add a billing address under “Customer” before you pack the order or record a payment.",
-            de "Auf Rechnungen über 250 € muss die Anschrift stehen. Ergänzen Sie die Rechnungsanschrift bei den Kundendaten, bevor Sie packen oder eine Zahlung erfassen.";
+            en "Invoices over €250 must show the buyer’s address. Add a billing address under “Customer”. The invoice will wait until you do.",
+            de "Auf Rechnungen über 250 € muss die Anschrift stehen. Ergänzen Sie die Rechnungsanschrift bei den Kundendaten. So lange ist die Rechnung zurückgestellt.";
         correct_address:
             en "This invoice is over €250 but doesn’t show the buyer’s address. An administrator can add it with “Correct the invoice”.",
             de "Auf dieser Rechnung über 250 € fehlt die Anschrift. Die Administration kann sie mit „Rechnung korrigieren“ ergänzen.";

@@ -55,6 +55,9 @@ texts! {
         which_number:
             en "The file has several numbers for this order. Check that this one is on the label you used.",
             de "Die Datei hat mehrere Nummern für diese Bestellung. Prüfen Sie, ob diese auf der verwendeten Versandmarke steht.";
+        personal_link:
+            en "This link contains the customer’s name or postal code, which could never be erased again. Enter the tracking number instead.",
+            de "Dieser Link enthält den Namen oder die Postleitzahl des Kunden, die sich nie wieder löschen ließen. Geben Sie stattdessen die Sendungsnummer ein.";
         send_again:
             en "If the number is right, press the button again.",
             de "Wenn die Nummer stimmt, drücken Sie die Schaltfläche noch einmal.";

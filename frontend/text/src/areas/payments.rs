@@ -9,6 +9,8 @@ texts! {
         on_delivery: en "Pay on delivery", de "Zahlung bei Lieferung";
         on_delivery_hint: en "Pay when your books arrive.", de "Sie zahlen, wenn die Bücher ankommen.";
         by_invoice: en "By invoice", de "Auf Rechnung";
+        methods_for_collection: en "Ways to pay if you collect", de "Zahlungsarten bei Abholung";
+        methods_for_delivery: en "Ways to pay for a delivery", de "Zahlungsarten bei Lieferung";
         by_invoice_hint:
             en "Pay by bank transfer once you’ve received our invoice.",
             de "Sie überweisen den Betrag nach Erhalt der Rechnung.";
@@ -51,6 +53,7 @@ texts! {
         pay_in_advance:
             en "Please transfer the amount due, quoting the reference. If we don’t receive it in time, your order will be cancelled.",
             de "Bitte überweisen Sie den Betrag unter Angabe des Verwendungszwecks. Geht er nicht rechtzeitig ein, wird die Bestellung storniert.";
+        ask_for_bank: en "Please contact us for our bank details.", de "Bitte fragen Sie uns nach unserer Bankverbindung.";
         pay_rest: en "Please transfer the remaining amount.", de "Bitte überweisen Sie den Restbetrag.";
         pay_amount: en "Please transfer this amount.", de "Bitte überweisen Sie diesen Betrag.";
         settle_rest:

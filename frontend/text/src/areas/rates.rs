@@ -48,10 +48,6 @@ texts! {
             en "An earlier row of this rate says something else here. Leave this field empty, or enter another name.",
             de "Eine frühere Zeile dieser Versandart enthält hier etwas anderes. Lassen Sie das Feld leer, oder geben Sie einen anderen Namen ein.";
 
-        invoice_question: en "Who may pay by invoice?", de "Wer darf auf Rechnung kaufen?";
-        invoice_hint:
-            en "With an invoice, you send the parcel before you’re paid. If only staff can offer that, customers need another way to pay for a delivery: set up Stripe or tick a method under Payment.",
-            de "Beim Kauf auf Rechnung versenden Sie, bevor das Geld da ist. Wenn nur das Team das anbieten darf, braucht die Kundschaft eine andere Zahlungsart für Lieferungen: Richten Sie unter „Zahlung“ Stripe ein, oder kreuzen Sie dort eine an.";
         taxed_address: en "Local rate for deliveries", de "Örtlicher Satz bei Versand";
         by_destination: en "By the customer’s address", de "Nach der Anschrift des Kunden";
         by_origin: en "By my shop’s address, if in this state", de "Nach der Anschrift des Ladens, wenn im selben Staat";
@@ -65,8 +61,8 @@ texts! {
             en "This would tax customers in every state, including those without sales tax. Most shops collect tax only in their own state, so choose that instead. If you do mean the whole United States, save again.",
             de "Damit zahlt die Kundschaft in allen Bundesstaaten Steuer, auch in denen ohne Sales Tax. Die meisten Läden erheben sie nur im eigenen Bundesstaat; wählen Sie also diesen. Wenn Sie wirklich die ganzen USA meinen, speichern Sie noch einmal.";
         class_without_rate(class):
-            en "The tax class “{class}” has no rate where your shop is, so its items are taxed at the rate of another class. Add a rate for it under Settings › Tax.",
-            de "Die Steuerklasse „{class}“ hat am Ort Ihres Ladens keinen Satz, deshalb gilt für ihre Artikel der Satz einer anderen Klasse. Tragen Sie unter Einstellungen › Steuer einen Satz ein.";
+            en "The tax class “{class}” has no rate where your shop is. Add a rate for it under Settings › Tax.",
+            de "Die Steuerklasse „{class}“ hat am Ort Ihres Ladens keinen Satz. Tragen Sie unter Einstellungen › Steuer einen Satz ein.";
 
         standard: en "Standard", de "Standard";
         free: en "Free", de "Kostenlos";

@@ -123,14 +123,14 @@ texts! {
             de "Für diese E-Mail gibt es in dieser Sprache schon einen Text. Entfernen Sie einen der beiden.";
 
         no_rates:
-            en "You haven’t set any tax rates, so orders and invoices don’t show any tax.",
-            de "Sie haben keine Steuersätze hinterlegt. Bestellungen und Rechnungen weisen daher keine Steuer aus.";
+            en "You haven’t set any tax rates, so invoices are on hold. If you charge no tax, enter a rate of 0%.",
+            de "Sie haben keine Steuersätze hinterlegt, deshalb sind Rechnungen zurückgestellt. Wenn Sie keine Steuer berechnen, tragen Sie 0 % ein.";
         no_tax_mode:
             en "Your prices currently include tax, but shops in your country usually add it at checkout. Please choose which you want.",
             de "Ihre Preise enthalten derzeit die Steuer. In Ihrem Land wird sie aber meist an der Kasse aufgeschlagen. Bitte legen Sie fest, was gelten soll.";
         zero_without_reason:
-            en "Your invoices show books as “zero-rated”. If you’re exempt as a small business, choose that as the reason for the rate.",
-            de "Auf Rechnungen steht bei Ihren Büchern „Nullsatz“. Wenn Sie Kleinunternehmer sind, wählen Sie das als Grund für den Steuersatz.";
+            en "Invoices are on hold until you choose the reason for your 0% rate on books, such as the exemption for small businesses.",
+            de "Rechnungen sind zurückgestellt, bis Sie den Grund für 0 % auf Bücher wählen, etwa die Kleinunternehmerregelung.";
         mistyped_iban(beginning):
             en "There’s a typo in the IBAN beginning {beginning}: its check digits don’t match.",
             de "Die IBAN, die mit {beginning} beginnt, enthält einen Tippfehler: Die Prüfziffern stimmen nicht.";
@@ -139,8 +139,8 @@ texts! {
             de "Sie haben keine Zeitzone festgelegt. Das Datum auf Rechnungen und in Berichten richtet sich daher nach UTC.";
 
         only_book_rate(country):
-            en "{country} has a tax rate for books, but not for all your other goods. Add the missing rates. Until you do, your own country’s rate applies.",
-            de "Für {country} gibt es einen Steuersatz für Bücher, aber nicht für alle anderen Waren. Ergänzen Sie die fehlenden Sätze. Bis dahin gilt der Satz Ihres Landes.";
+            en "{country} has a tax rate for books, but not for all your other goods. Add the missing rates. Until you do, invoices for those goods are on hold.",
+            de "Für {country} gibt es einen Steuersatz für Bücher, aber nicht für alle anderen Waren. Ergänzen Sie die fehlenden Sätze. Bis dahin sind Rechnungen über diese Waren zurückgestellt.";
 
         other_url(url):
             en "Your shop is at {url}, but links in emails go to a different address. Clear the “Web address” field.",

@@ -45,9 +45,6 @@ texts! {
         has_invoice:
             en "This order has already been invoiced, so its tax can no longer be changed.",
             de "Zu dieser Bestellung gibt es schon eine Rechnung. Die Steuer lässt sich deshalb nicht mehr ändern.";
-        class_without_rate(class, country):
-            en "The tax class “{class}” has no rate, so an item in this order is being taxed at the rate for another class. Before you pack the order, add a rate for “{country} {class}” to the tax rates in the settings.",
-            de "Für die Steuerklasse „{class}“ ist kein Steuersatz hinterlegt. Ein Artikel dieser Bestellung wird daher mit dem Satz einer anderen Klasse besteuert. Ergänzen Sie vor dem Packen in den Einstellungen einen Steuersatz für „{country} {class}“.";
         assessed: en "The tax rates were updated.", de "Die Steuersätze wurden aktualisiert.";
         exemption_removed: en "The order is being taxed again.", de "Die Bestellung wird wieder besteuert.";
     }

@@ -216,7 +216,7 @@ translation! {
             "Invoices and credit memos are on hold until the shop’s tax ID (EIN) is entered in the settings. They’ll then be issued automatically.";
         needs_customer:
             "An invoice or credit memo is on hold because the customer’s data can’t be read. It will be issued automatically when the data or the shop’s secrets have been restored. If they’re lost for good, an administrator can erase the customer’s data, and the document will then be issued without a recipient.";
-        held_for_shop: "Invoices waiting for the shop’s address or tax ID";
+        held_for_shop: "Invoices waiting for the shop’s address, tax ID or tax rates";
         held: "An invoice or credit memo was put on hold.";
         needs_name:
             "Invoices and credit memos are on hold until the shop’s name is entered in the settings. They’ll then be issued automatically.";
@@ -387,8 +387,6 @@ translation! {
         collection_days: "Days to pick up";
         collection_days_hint(days):
             "Customers are told that you’ll hold their packed books for this long. Default: {days}.";
-        only_invoice:
-            "Customers would be left with no payment method. Select at least one other method for both pickup and shipping.";
         cheque: "Check";
     }
     desk_person {
@@ -780,6 +778,8 @@ translation! {
         is_collection: "This order is for store pickup.";
     }
     payments {
+        methods_for_collection: "Ways to pay for pickup orders";
+        methods_for_delivery: "Ways to pay for shipped orders";
         by_invoice_hint: "Pay by check or bank transfer once you’ve received our invoice.";
         on_collection: "Pay at pickup";
         on_collection_hint: "Pay at the store when you pick up your books.";
@@ -834,8 +834,6 @@ translation! {
             "“Books only” rules a rate out if the order has an item in another tax class. For local delivery, list the ZIP codes with commas; “53703” covers that code, and “537*” all that begin with 537.";
         invalid_code(code):
             "“{code}” isn’t a ZIP or postal code in this country. Separate codes with commas, and put * after a partial code, as in 537*.";
-        invoice_hint:
-            "With an invoice, you send the package before you’re paid. If only staff can offer that, customers need another way to pay for a shipped order: set up Stripe or select a method under Payment.";
     }
     returns {
         keep_delivery(amount): "Keep the shipping charge of {amount}";

@@ -52,7 +52,6 @@ async fn owner_fills_in_rows(way: Way) {
     if way == Way::WithScript {
         browser.assert_accessible("settings-refused").await;
     }
-    browser.clicks("#delivery-invoice_for [value=everyone]").await;
     browser.types("#delivery-0-price", &format!("12{ENTER}")).await;
     browser.says("#why", "Saved.").await;
     assert_eq!(value_of(&browser, "[name='delivery.shown']").await, "CH 12.00; 0.00 from 75.00");

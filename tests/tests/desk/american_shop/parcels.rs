@@ -120,3 +120,15 @@ async fn void_labels_ship_nothing_and_answers_are_remembered() {
     let link = "https://parcels.example/H01";
     assert_eq!(json!(states), json!([["packed", null], ["shipped", link], ["shipped", null], ["packed", null]]));
 }
+
+#[tokio::test]
+async fn a_tracking_link_with_the_customers_details_is_not_stored() {
+    let service = Service::start_with(crate::small_shop()).await;
+    let order = PlacedOrder::place(&service, &[(1, 1)], Some(tests::trade::address("10115", "DE"))).await;
+    order.advance(&service, "packed").await;
+    for link in ["https://post.example/track?id=A1&zip=10115", "https://post.example/A1/Ann%20Lee"] {
+        let page = service.posts(&order.desk, &[("to", "shipped"), ("tracking", link)]).await;
+        page.has_status(422).has_text(&["contains the customer’s name or postal code"]);
+    }
+    service.submits(&order.desk, &[("to", "shipped"), ("tracking", "https://lee.example/track/9101150")]).await;
+}

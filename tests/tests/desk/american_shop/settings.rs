@@ -4,7 +4,7 @@ use super::{SETTINGS, STOCK};
 use crate::small_shop;
 use tests::service::Service;
 use tests::settings::send_section;
-use tests::{assert_has, assert_lacks, between};
+use tests::{assert_has, between};
 
 async fn start_without(name: &str) -> Service {
     let settings = SETTINGS.map(|(own, text)| (own, if own == name { "" } else { text }));
@@ -12,22 +12,20 @@ async fn start_without(name: &str) -> Service {
 }
 
 #[tokio::test]
-async fn the_first_delivery_rate_keeps_invoices_for_staff() {
+async fn a_first_delivery_rate_gives_no_credit() {
     let service = start_without("delivery").await;
-    service.submits("/desk/settings", &[("delivery_payments", "invoice in-advance")]).await;
+    service.submits("/desk/settings", &[("invoice_for", "")]).await;
     let page = service.desk.opens("/desk/settings/delivery/rate").await;
-    assert_has(between(&page.text, "name=\"delivery.invoice_for\"", "</select>"), &["value=\"staff\" selected"]);
     let rows = |second_name| {
         let first = [("delivery.0.country", "US"), ("delivery.0.price", "4"), ("delivery.0.name", "Media Mail")];
         let second = [("delivery.1.country", "US"), ("delivery.1.price", "10"), ("delivery.1.name", second_name)];
-        [&first[..], &second, &[("section", "delivery"), ("delivery.invoice_for", "staff")]].concat()
+        [&first[..], &second, &[("section", "delivery")]].concat()
     };
     let refused = send_section(&service, &page, &["delivery.shown"], &rows("")).await;
     refused.has_status(422).has_text(&["Give each a name"]);
     send_section(&service, &page, &["delivery.shown"], &rows("Priority")).await.has_status(303);
     let shop = service.shop.customer().get("/api/v1/shop").await.json();
     assert_eq!(shop["payments"]["delivery"], serde_json::json!(["in-advance"]));
-    assert_lacks(&service.desk.opens("/desk/settings/delivery/rate").await.text, &["delivery.invoice_for"]);
 }
 
 #[tokio::test]

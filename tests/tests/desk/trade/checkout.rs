@@ -211,7 +211,8 @@ async fn prices_say_what_they_include_and_link_the_delivery_costs() {
     assert_eq!(
         plain_text(&customer.opens("/shop/shipping").await.text),
         "Delivery and payment Delivery to Price per order Germany €3.90 €1.90 on orders of €20.00 or more \
-         Free on orders of €30.00 or more Austria €8.90 Collection from the shop Free Prices include VAT."
+         Free on orders of €30.00 or more Austria €8.90 Collection from the shop Free Prices include VAT. \
+         Ways to pay if you collect Pay on collection By invoice Ways to pay for a delivery By invoice"
     );
     service.submits("/desk/settings", &[("delivery", ""), ("vat", "DE 0")]).await;
     for path in ["/books/1", "/cart"] {

@@ -242,7 +242,9 @@ async fn a_shop_in_the_united_states_adds_sales_tax_on_letter_paper_with_pdftote
 #[ignore = "needs the Noto fonts and pdftotext"]
 async fn mailed_invoices_have_every_script_with_fonts_with_pdftotext() {
     let service = start_shop(small_shop(), &[]).await;
-    let order = pack(&service, &[(4, 1), (5, 1), (6, 1), (7, 1)], json!({"name": "山田 太郎", "email": EMAIL})).await;
+    let customer =
+        json!({"name": "山田 太郎", "email": EMAIL, "billing_address": tests::trade::address("10115", "DE")});
+    let order = pack(&service, &[(4, 1), (5, 1), (6, 1), (7, 1)], customer).await;
     let invoice = Document::load(&service, &order, 0).await;
     let (_, files) = text_and_files(&service.mail(EMAIL, "Subject: Ready for collection").await);
     assert!(files == [invoice.file.clone()], "the mail has another file");
@@ -264,7 +266,7 @@ async fn an_invoice_waits_for_the_shops_details_and_is_mailed_afterwards() {
         "/desk/settings/tax#tax_number",
     ];
     assert_has(&service.shows(&order.desk, reasons[0]).await.text, &reasons);
-    let list = "Invoices waiting for the shop’s address or tax number (1)";
+    let list = "Invoices waiting for the shop’s address, tax number or tax rates (1)";
     assert_has(&service.shows("/desk/today", list).await.text, &reasons);
     let (_, files) = text_and_files(&service.mail(EMAIL, "Subject: Ready for collection").await);
     assert!(files.is_empty());

@@ -4,7 +4,7 @@ use crate::small_shop;
 use serde_json::json;
 use tests::counter::Clerk;
 use tests::service::{STOCK, Service};
-use tests::trade::{EMAIL, api_order};
+use tests::trade::{EMAIL, PlacedOrder, address, api_order};
 
 #[tokio::test]
 async fn an_archived_book_counts_in_no_total_and_the_notice_reaches_the_checkout() {
@@ -26,21 +26,44 @@ async fn an_archived_book_counts_in_no_total_and_the_notice_reaches_the_checkout
 }
 
 #[tokio::test]
-async fn payment_by_invoice_can_be_kept_for_staff() {
-    let service = Service::start_with(small_shop()).await;
-    service.desk.opens("/desk/today").await.has_text(&["anyone can get their books first"]);
-    service
-        .posts("/desk/settings", &[("invoice_for", "staff")])
-        .await
-        .has_status(422)
-        .has_text(&["left with no payment method"]);
-    service.submits("/desk/settings", &[("invoice_for", "staff"), ("delivery", "")]).await;
+async fn only_staff_offer_credit_until_the_owner_chooses() {
+    let service = Service::start_with_settings(small_shop(), STOCK, &[("invoice_for", "")]).await;
     let visitor = service.shop.customer();
+    let delivery = json!({"name": "Ann", "email": EMAIL, "address": address("10115", "DE")});
+    let paying = |method: &str| {
+        let mut customer = delivery.clone();
+        customer["payment"] = json!(method);
+        customer
+    };
+    api_order(&visitor, 409, &paying("invoice")).await;
+    api_order(&visitor, 409, &paying("on-receipt")).await;
     api_order(&visitor, 409, &json!({"name": "Ann", "email": EMAIL, "payment": "invoice"})).await;
     assert!(!visitor.opens("/checkout?book=1").await.has_status(200).text.contains(r#"value="invoice""#));
+
+    // The shop still delivers, also without bank details, but only after the money has come.
+    for (bank, shown) in [("Account 12345", "Account 12345"), ("", "Please contact us for our bank details.")] {
+        service.submits("/desk/settings", &[("bank", bank)]).await;
+        let order = PlacedOrder::place_for(&service, &[(1, 1)], Some(delivery.clone())).await;
+        visitor.opens(&order.link).await.has_text(&[shown]);
+        service.posts(&order.desk, &[("to", "packed")]).await.has_status(409);
+    }
+
     let clerk = Clerk::at_desk(&service.shop, "phone").await;
     let next = clerk.presses(&clerk.scans(&["9780306406157"]).await, "book").await;
     clerk.browser.opens(next.header("location")).await.has_text(&["By invoice"]);
+
+    service.submits("/desk/settings", &[("invoice_for", "everyone")]).await;
+    api_order(&visitor, 201, &paying("invoice")).await;
+}
+
+#[tokio::test]
+async fn the_page_about_delivery_lists_the_ways_to_pay() {
+    let service = Service::start_with_settings(small_shop(), STOCK, &[("invoice_for", "")]).await;
+    let page = service.shop.customer().opens("/shop/shipping").await;
+    page.has_text(&[
+        "Ways to pay if you collect Pay on collection Ways to pay for a delivery Bank transfer in advance",
+    ]);
+    tests::assert_lacks_wording(&page.text, &["By invoice"]);
 }
 
 #[tokio::test]

@@ -51,9 +51,9 @@ async fn the_owner_chooses_the_ways_to_pay() {
     order.advance(&service, "packed").await;
     assert_has(&order.document(&service, 0).await.text, &["Pay to account 12345."]);
 
-    // Saving the page with untouched boxes is no choice, so programs can still order what they always could.
+    // Saving the page with untouched boxes changes nothing.
     service.submits("/desk/settings", &[("delivery_payments.shown", ""), ("delivery_payments.invoice", "yes")]).await;
-    assert_eq!(place(&service, EMAIL, Some("on-receipt")).await.json["customer"]["payment"], "on-receipt");
+    tests::trade::api_order(&service.shop.customer(), 409, &customer(EMAIL, Some("on-receipt"))).await;
 
     // Deliveries are paid by invoice, and the bank details are missing.
     service.submits("/desk/settings", &[("bank", "")]).await;

@@ -126,7 +126,7 @@ async fn an_order_without_tax_names_the_reason() {
     assert_eq!(rows, expected);
 
     let with_lamp = PlacedOrder::place(&service, &[(2, 1)], None).await;
-    service.shows(&with_lamp.desk, "DE standard").await;
+    service.shows(&with_lamp.desk, "a tax rate for “Other goods” (Germany)").await;
     let without_number =
         service.posts(&format!("{}/exemption", with_lamp.desk), &[("reason", "intra-community")]).await;
     assert_has(&without_number.has_status(409).text, &["This exemption needs the customer’s VAT number"]);
@@ -164,6 +164,54 @@ async fn a_shop_in_the_united_states_adds_the_tax_of_the_state() {
 
     service.submits(&format!("{}/exemption", anonymous.desk), &[("reason", "exempt-customer")]).await;
     assert_eq!(PlacedOrder::from_link(&service, &anonymous.link).await.json["total_cents"], 1000);
+}
+
+/// Packs an order, and checks that its invoice waits for a rate.
+async fn pack_without_invoice(service: &Service, order: &PlacedOrder, rate: &str) {
+    order.advance(service, "packed").await;
+    let page = service.desk.opens(&order.desk).await;
+    tests::assert_lacks(&page.text, &["/documents/"]);
+    page.has_text(&[&format!("The invoice will wait until the settings have a tax rate for {rate}")]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_invoice_waits_until_its_goods_have_a_rate() {
+    let service = start(&[], &[("vat", ""), ("delivery", "DE 1\nAT 1\nCH 1")]).await;
+    let set_rates = async |rates| service.submits("/desk/settings", &[("vat", rates)]).await;
+    let checklist = async || plain_text(&service.desk.opens("/desk/settings/checklist").await.text);
+    let book = PlacedOrder::place(&service, &[(1, 1)], None).await;
+    pack_without_invoice(&service, &book, "“Books” (Germany)").await;
+    service.shows("/desk/today", "Invoices waiting for the shop’s address, tax number or tax rates").await;
+
+    set_rates("DE 7\nAT 10").await;
+    book.document(&service, 0).await.has_text(&["7 % €9.35 €0.65 €10.00"]);
+    assert!(!checklist().await.contains("Done: Delivery and tax"));
+    let lamp = PlacedOrder::place(&service, &[(2, 1)], None).await;
+    pack_without_invoice(&service, &lamp, "“Other goods” (Germany)").await;
+    let export = PlacedOrder::place(&service, &[(2, 1)], Some(address("8001", "CH"))).await;
+    assert_has(&export.pack_and_read_invoice(&service).await.to_lowercase(), &["tax-free export"]);
+
+    set_rates("DE 7\nDE standard 19\nAT 10").await;
+    lamp.document(&service, 0).await.has_text(&["19 % €16.81 €3.19 €20.00"]);
+    assert_has(&checklist().await, &["Done: Delivery and tax"]);
+    let to_austria = PlacedOrder::place(&service, &[(2, 1)], Some(address("1010", "AT"))).await;
+    pack_without_invoice(&service, &to_austria, "“Other goods” (Austria)").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn no_tax_and_an_equal_rate_are_answers() {
+    for (country, before, after, invoice) in [
+        ("DE", "DE 0", "DE 0 small-business", "exemption for small businesses"),
+        ("JP", "JP 10", "JP 10\nJP standard 10", "€18.18 €1.82"),
+    ] {
+        let service = start(&[], &[("country", country), ("vat", before)]).await;
+        let lamp = PlacedOrder::place(&service, &[(2, 1)], None).await;
+        pack_without_invoice(&service, &lamp, "“Other goods”").await;
+        service.submits("/desk/settings", &[("vat", after)]).await;
+        lamp.document(&service, 0).await.has_text(&[invoice]);
+    }
 }
 
 /// The columns of `invoices.csv` that are about amounts.

@@ -87,7 +87,6 @@ pub(super) async fn charges_tax_by_zip_code(shop: &Cluster, expected: &Value) {
     until_status(303, async || sends_from(&desk, "/desk/staff", "/desk/settings", &settings).await).await;
     for (code, percent) in expected["percent"].as_object().expect("rates") {
         let mut body = order_body(&[(BOOK, 1)], &[]);
-        body["customer"]["payment"] = json!("invoice");
         body["customer"]["address"] = json!({
             "street": "1 Elm St", "city": "Madison", "region": expected["region"], "postal_code": code, "country": "US",
         });

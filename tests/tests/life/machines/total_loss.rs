@@ -73,6 +73,7 @@ async fn trade(url: &str, token: String) -> Trade {
         ("vat", "DE 7"),
         ("tax_number", "DE000000000"),
         ("bank", "Pay to account 12345."),
+        ("invoice_for", "everyone"),
     ];
     until_status(303, async || sends_from(&desk, "/desk/staff", "/desk/settings", &settings).await).await;
     let form_token = hidden(&desk.opens("/desk/books/1").await.text, "token").expect("a token");

@@ -100,6 +100,7 @@ impl OmissionCause {
                 Prohibition::Unpaid | Prohibition::UnconfirmedDraws => Self::Unpaid,
                 Prohibition::UnpaidOnline => Self::UnpaidOnline,
                 Prohibition::PaidBack => Self::PaidBack,
+                Prohibition::TestPayment => Self::TestPayment,
                 Prohibition::AddressErased => Self::Undeliverable,
             }),
             Some(StepObstacle::Warning(warning)) => Some(match warning {

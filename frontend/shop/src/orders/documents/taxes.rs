@@ -4,7 +4,7 @@ use super::Documents;
 use domain::calendar::Date;
 use domain::event::EventKind;
 use domain::order::Order;
-use domain::tax::{Exemption, Taxes};
+use domain::tax::{Exemption, TaxClass, Taxes};
 use domain::{OperatorName, Problem};
 use pricing::Destination;
 use serve::clock;
@@ -23,7 +23,10 @@ impl Documents {
             return Ok(order.clone());
         }
         let settings = self.settings.loaded().await?;
-        let destination = if order.is_delivery() {
+        let destination = if order.is_delivery() && order.has_event(&EventKind::Erased) {
+            let taxes = order.taxes();
+            taxes.country.map(|country| Destination::new(country, taxes.region.as_deref()))
+        } else if order.is_delivery() {
             let Some(customer) = self.reader.customer(order).await else { return Ok(order.clone()) };
             Destination::from_customer(&customer)
         } else {
@@ -91,9 +94,12 @@ fn new_assessment(
         ..settings.pricing.taxes(destination, day, currency)
     };
     let has_other_rates = order.lines.iter().any(|line| new.tax(line.item) != old.tax(line.item));
+    // The invoice waits for the rate of each class, even if that turns out to be the rate of books.
+    let gains_rate = |class: TaxClass| new.rates.contains_key(&class) && !old.rates.contains_key(&class);
+    let has_first_rate = order.lines.iter().any(|line| gains_rate(old.class(line.item)));
     let has_other_district = has_new_code && has_other_rates && !settings.pricing.zip_rates.is_empty();
     let has_moved = (new.country, &new.region) != (old.country, &old.region) || has_other_district;
     // Rates that were removed from the settings by mistake must not make an order tax-free.
-    let takes_rates = has_other_rates && !old.is_added && !new.rates.is_empty();
+    let takes_rates = (has_other_rates || has_first_rate) && !old.is_added && !new.rates.is_empty();
     (takes_rates || (has_moved && (old.is_added || !has_other_rates))).then_some(new)
 }

@@ -25,10 +25,14 @@ impl OnlinePayments {
     /// Only an outage or an unreadable answer leaves the task open. Other failures would use up the provider's allowance of reads.
     pub(super) async fn review_on_schedule(&self, order: &mut Order) -> Result<(), Failure> {
         let completion = review::completion(order);
-        match self.review_within(TASK_TIMEOUT, order).await {
+        match self.review_in_background(order).await {
             Err(failure @ (Failure::Unavailable(_) | Failure::Unreadable(_))) => Err(failure),
             Ok(()) | Err(_) => self.record(order, completion).await,
         }
+    }
+
+    pub(super) async fn review_in_background(&self, order: &mut Order) -> Result<(), Failure> {
+        self.review_within(TASK_TIMEOUT, order).await
     }
 
     async fn review_within(&self, limit: Duration, order: &mut Order) -> Result<(), Failure> {

@@ -17,7 +17,7 @@ const MARGIN_MS: u64 = 14 * DAY_MS;
 /// Maximum orders that are looked up at once.
 const MAX_LOOKUPS: usize = 4;
 /// A session leads back to its order's page. Only that address has the whole id of the order.
-const ORDERS_PATH: &str = "/orders/";
+pub(in crate::orders) const ORDERS_PATH: &str = "/orders/";
 /// The time limit for the refunds of all payments. The list is useful without them.
 const REFUNDS_TIMEOUT: Duration = Duration::from_secs(15);
 
@@ -66,9 +66,7 @@ impl OrderService {
     }
 
     async fn lost_payment(&self, session: PaidSession) -> Result<Option<LostPayment>, Problem> {
-        let Some((_, id)) = session.success_url.trim_end_matches("?paid").rsplit_once(ORDERS_PATH) else {
-            return Ok(None);
-        };
+        let Some(id) = order_link(&session) else { return Ok(None) };
         let has_payment = |order: &Order| order.charges().iter().any(|charge| charge.payment == session.charge.payment);
         let order = match self.reader.by_any_link(id).await {
             Ok(receipt) if has_payment(&receipt.order) => return Ok(None),
@@ -82,6 +80,11 @@ impl OrderService {
         }
         Ok(Some(LostPayment { session, order: order.map(|order| order.number), refunded_cents: None }))
     }
+}
+
+/// Returns the id in the link to a session's order.
+pub(in crate::orders) fn order_link(session: &PaidSession) -> Option<&str> {
+    Some(session.success_url.trim_end_matches("?paid").rsplit_once(ORDERS_PATH)?.1)
 }
 
 fn refunded_cents(refunds: &[Refund]) -> u64 {

@@ -130,7 +130,7 @@ mod tests {
 
     #[test]
     fn the_next_form_describes_the_same_customer() {
-        for fields in [DELIVERY, "handover=collection&payment=invoice&company=Town+Library"] {
+        for fields in [DELIVERY, "handover=collection&payment=on-receipt&company=Town+Library"] {
             let first = customer(&form(&format!("{ANN}&{fields}")));
             let next = CheckoutForm { amount: "1".into(), ..CheckoutForm::from_customer(Some(&first), &settings()) };
             assert_eq!(customer(&next), first);

@@ -29,16 +29,16 @@ texts! {
             en ("Add your books", "Import a file, or enter them one by one."),
             de ("Sortiment anlegen", "Importieren Sie eine Datei oder erfassen Sie die Bücher einzeln.");
         tax:
-            en ("Delivery and tax", "Your tax rates and tax number are needed for invoices."),
-            de ("Versand und Steuer", "Steuersätze und Steuernummer gehören auf jede Rechnung.");
+            en ("Delivery and tax", "Invoices need your tax number, and tax rates for books and for other goods."),
+            de ("Versand und Steuer", "Für Rechnungen brauchen Sie Ihre Steuernummer und die Steuersätze für Bücher und andere Waren.");
         payment:
             en (
                 "Payment methods",
-                "Add your bank details for invoices. To take cards online, connect your Stripe account. Test mode doesn’t take real payments.",
+                "Add your bank details for transfers. To take cards online, connect your Stripe account. Test mode doesn’t take real payments.",
             ),
             de (
                 "Zahlungsarten",
-                "Für Rechnungen brauchen Sie Ihre Bankverbindung. Für Online-Kartenzahlungen verbinden Sie Ihr Stripe-Konto. Im Testmodus fließt kein echtes Geld.",
+                "Für Überweisungen brauchen Sie Ihre Bankverbindung. Für Online-Kartenzahlungen verbinden Sie Ihr Stripe-Konto. Im Testmodus fließt kein echtes Geld.",
             );
         mail:
             en ("Email", "Until email is set up, customers won’t get order confirmations."),
@@ -92,16 +92,6 @@ texts! {
             de (
                 "Datensicherung einrichten",
                 "Bewahren Sie eine Sicherung an einem anderen Ort auf. Sonst können bei einem Serverschaden Ihre Bestellungen und Bestandsdaten verloren gehen.",
-            );
-
-        invoice:
-            en (
-                "Choose who can pay by invoice",
-                "At the moment, anyone can get their books first and pay later. You can limit this to orders entered by staff.",
-            ),
-            de (
-                "Wer darf auf Rechnung kaufen?",
-                "Derzeit kann jeder auf Rechnung bestellen. Sie können das auf Bestellungen beschränken, die Ihr Team erfasst.",
             );
 
         delivery_time:

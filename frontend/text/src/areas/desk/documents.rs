@@ -25,15 +25,21 @@ texts! {
         needs_tax_number:
             en "Invoices and credit notes are on hold until the shop’s VAT or tax number is entered in the settings. They’ll then be issued automatically.",
             de "Rechnungen und Korrekturen sind zurückgestellt, bis die USt-IdNr. oder Steuernummer in den Einstellungen steht. Dann werden sie automatisch ausgestellt.";
+        needs_country:
+            en "The invoice will wait until the shop’s country and tax rates are entered in the settings. It will then be issued automatically.",
+            de "Die Rechnung wird zurückgestellt, bis das Land des Ladens und die Steuersätze in den Einstellungen stehen. Dann wird sie automatisch ausgestellt.";
+        needs_rate(class, country):
+            en "The invoice will wait until the settings have a tax rate for “{class}” ({country}). If you charge no tax, enter 0% and choose the reason. The invoice will then be issued automatically.",
+            de "Die Rechnung wird zurückgestellt, bis in den Einstellungen ein Steuersatz für „{class}“ ({country}) steht. Wenn Sie keine Steuer berechnen, tragen Sie 0 % ein und wählen Sie den Grund. Dann wird die Rechnung automatisch ausgestellt.";
         needs_customer:
             en "An invoice or credit note is on hold because the customer’s data can’t be read. It will be issued automatically when the data or the shop’s secrets have been restored. If they’re lost for good, an administrator can erase the customer’s data, and the document will then be issued without a recipient.",
             de "Eine Rechnung oder Korrektur ist zurückgestellt, weil die Kundendaten nicht lesbar sind. Sie wird automatisch ausgestellt, sobald die Daten oder die geheimen Schlüssel des Shops wiederhergestellt sind. Sind diese endgültig verloren, kann ein Administrator die Kundendaten löschen. Der Beleg wird dann ohne Empfänger ausgestellt.";
         held_for_shop:
-            en "Invoices waiting for the shop’s address or tax number",
-            de "Rechnungen, für die Anschrift oder Steuernummer des Ladens fehlen";
+            en "Invoices waiting for the shop’s address, tax number or tax rates",
+            de "Rechnungen, für die Anschrift, Steuernummer oder Steuersätze des Ladens fehlen";
         held_for_customer:
-            en "Invoices on hold because the customer’s data can’t be read",
-            de "Rechnungen, deren Kundendaten nicht lesbar sind";
+            en "Invoices waiting for the customer’s details",
+            de "Rechnungen, für die Kundendaten fehlen";
         held: en "An invoice or credit note was put on hold.", de "Eine Rechnung oder Korrektur wurde zurückgestellt.";
 
         lacked_font: en "Documents with a missing font", de "Belege, für die eine Schrift fehlte";

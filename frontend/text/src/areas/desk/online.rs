@@ -20,8 +20,11 @@ texts! {
             en "Test payment: don’t refund any real money. If Stripe can’t make the refund, record it as a refund made another way to close the order.",
             de "Testzahlung: Erstatten Sie kein echtes Geld. Kann Stripe die Erstattung nicht ausführen, tragen Sie sie als anderweitige Erstattung ein, um die Bestellung abzuschließen.";
         test_not_packed:
-            en "This order only has a test payment, so no money has been received. To try out packing, open the order and pack it there.",
-            de "Zu dieser Bestellung gibt es nur eine Testzahlung, es ist kein Geld eingegangen. Um das Packen auszuprobieren, öffnen Sie die Bestellung.";
+            en "This order only has a test payment, so no money has been received.",
+            de "Zu dieser Bestellung gibt es nur eine Testzahlung, es ist kein Geld eingegangen.";
+        cancel_test:
+            en "This order was paid with a test card, so its books can’t leave the shop. Cancel the order to put them back on sale.",
+            de "Diese Bestellung wurde mit einer Testkarte bezahlt, deshalb bleiben die Bücher im Laden. Stornieren Sie die Bestellung, damit sie wieder in den Verkauf gehen.";
         test_picks:
             en "Orders with only a test payment have been left off this list:",
             de "Bestellungen, zu denen es nur eine Testzahlung gibt, stehen nicht auf dieser Liste:";
@@ -215,8 +218,8 @@ texts! {
             en "The payment has been refunded or disputed in Stripe. Don’t hand over any books. Cancel the order, or record a new payment under “Payments”.",
             de "Die Zahlung wurde bei Stripe erstattet oder angefochten. Geben Sie keine Bücher heraus. Stornieren Sie die Bestellung oder erfassen Sie unter „Zahlungen“ eine neue Zahlung.";
         partly_paid_back(amount):
-            en "{amount} went back to the customer through Stripe, but no cancellation or return has been recorded here. The invoice still includes this amount, but the customer won’t be asked to pay it.",
-            de "{amount} gingen über Stripe an den Kunden zurück, ohne dass hier eine Stornierung oder Rückgabe erfasst wurde. Die Rechnung enthält den Betrag noch, er wird aber nicht nachgefordert.";
+            en "{amount} went back to the customer through Stripe, but no cancellation or return has been recorded here. The invoice still includes this amount, but the customer won’t be asked to pay it. Once that is final, record a cancellation, a return or a credit.",
+            de "{amount} gingen über Stripe an den Kunden zurück, ohne dass hier eine Stornierung oder Rückgabe erfasst wurde. Die Rechnung enthält den Betrag noch, er wird aber nicht nachgefordert. Erfassen Sie eine Stornierung, Rückgabe oder Gutschrift, sobald das endgültig ist.";
         stopped_by_refund:
             en "The order wasn’t changed because Stripe has reported a refund or a dispute.",
             de "Die Bestellung wurde nicht geändert, weil Stripe eine Erstattung oder Anfechtung meldet.";
@@ -238,6 +241,9 @@ texts! {
         not_reviewed:
             en "The shop couldn’t check Stripe for refunds and disputes",
             de "Erstattungen und Anfechtungen ließen sich bei Stripe nicht abfragen";
+        reversals_unread:
+            en "The shop can’t ask Stripe for new refunds and disputes. Check that your Stripe key has permission to read both.",
+            de "Der Shop kann bei Stripe keine neuen Erstattungen und Anfechtungen abfragen. Prüfen Sie, ob Ihr Stripe-Schlüssel beides lesen darf.";
         not_reviewed_advice:
             en "Look up the payment in your Stripe dashboard. If this keeps happening, check that your Stripe key has permission to read refunds and disputes.",
             de "Sehen Sie sich die Zahlung im Stripe-Dashboard an. Kommt das öfter vor, prüfen Sie, ob Ihr Stripe-Schlüssel Erstattungen und Anfechtungen lesen darf.";

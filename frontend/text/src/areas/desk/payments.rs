@@ -88,12 +88,9 @@ texts! {
             en "Enter a number of days from 1 to {most}.",
             de "Geben Sie eine Anzahl von 1 bis {most} Tagen ein.";
         no_bank:
-            en "Customers can pay by invoice, but your bank details are missing, so invoices don’t say how to pay.",
-            de "Kunden können auf Rechnung zahlen, aber Ihre Bankverbindung fehlt. Auf den Rechnungen steht daher nicht, wohin sie überweisen sollen.";
+            en "Orders can be paid by bank transfer, but your bank details are missing, so customers aren’t told where to send the money.",
+            de "Bestellungen können per Überweisung bezahlt werden, aber Ihre Bankverbindung fehlt. Kunden erfahren daher nicht, wohin sie überweisen sollen.";
 
-        only_invoice:
-            en "Customers would be left with no payment method. Tick at least one other method for both collection and delivery.",
-            de "Ihren Kunden bliebe keine Zahlungsart. Wählen Sie für Abholung und Lieferung jeweils mindestens eine weitere aus.";
         cheque: en "Cheque", de "Scheck";
     }
 }

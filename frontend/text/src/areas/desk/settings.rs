@@ -199,7 +199,9 @@ texts! {
             de "Gespeichert. Der Mailserver hat eine Test-E-Mail an die Adresse des Shops angenommen.";
 
         invoice_for: en "Payment by invoice", de "Kauf auf Rechnung";
-        invoice_not_set: en "Not set (available to all customers)", de "Nicht festgelegt (für alle möglich)";
+        invoice_for_hint:
+            en "With an invoice, the books leave before you’re paid. Customers who would have no other way to pay are asked for a bank transfer in advance.",
+            de "Beim Kauf auf Rechnung gehen die Bücher hinaus, bevor das Geld da ist. Wem sonst keine Zahlungsart bliebe, der zahlt per Vorkasse.";
         invoice_for_everyone: en "For all customers", de "Für alle";
         invoice_for_staff: en "Only for orders entered by staff", de "Nur für Bestellungen, die das Team erfasst";
         notice: en "Notice for customers", de "Hinweis für die Kundschaft";

@@ -40,8 +40,8 @@ texts! {
         failing: en "Stripe reports an error", de "Stripe meldet einen Fehler";
         unclear_currency: en "Currency unclear", de "Währung unklar";
         test_warning:
-            en "Test mode: no real money is taken. Anyone can “pay” with a test card such as 4242\u{a0}4242\u{a0}4242\u{a0}4242, and the order then counts as paid. Save your live key before the shop goes public.",
-            de "Testmodus: Es fließt kein Geld. Alle können mit einer Testkarte wie 4242\u{a0}4242\u{a0}4242\u{a0}4242 „bezahlen“, und die Bestellung gilt dann als bezahlt. Speichern Sie Ihren Live-Schlüssel, bevor der Shop online geht.";
+            en "Test mode: no real money is taken. Anyone can “pay” with a test card such as 4242\u{a0}4242\u{a0}4242\u{a0}4242. In a public shop, such an order can only be cancelled. Save your live key to take real payments.",
+            de "Testmodus: Es fließt kein Geld. Alle können mit einer Testkarte wie 4242\u{a0}4242\u{a0}4242\u{a0}4242 „bezahlen“. In einem öffentlichen Shop lässt sich eine solche Bestellung nur stornieren. Für echte Zahlungen speichern Sie Ihren Live-Schlüssel.";
         simulation_warning:
             en "Test mode: Stripe is only simulated, and no real money is taken. Anyone can “pay” with a test card, and the order then counts as paid.",
             de "Testmodus: Stripe wird nur simuliert, es fließt kein Geld. Alle können mit einer Testkarte „bezahlen“, und die Bestellung gilt dann als bezahlt.";
