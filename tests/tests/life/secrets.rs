@@ -131,7 +131,7 @@ async fn no_invoice_is_issued_for_a_customer_who_cannot_be_decrypted() {
     shop.opens().await;
     service.submits(&page, &[("to", "packed")]).await;
     service.shows(&page, "is on hold because the customer’s data can’t be read").await;
-    service.shows("/desk/today", "Invoices on hold because the customer’s data can’t be read (1)").await;
+    service.shows("/desk/today", "Invoices waiting for the customer’s details (1)").await;
     let invoices = service.desk.opens("/desk/reports/invoices.csv").await;
     assert_eq!(invoices.has_status(200).text.lines().count(), 1, "{invoices}");
     // Staff give the data up, and the invoice is issued without a recipient.

@@ -84,9 +84,9 @@ impl Service {
         let settings = [
             ("address", "1 Example Street"),
             ("name", "Corner Books"),
-            ("country", "DE"),
-            ("vat", "DE 7"),
-            ("tax_number", "DE123456789"),
+            ("country", "IE"),
+            ("vat", "IE 0\nIE standard 23"),
+            ("tax_number", "IE1234567T"),
             ("email", "shop@example.org"),
             ("url", &url),
             ("smtp", &service.smtp.address()),

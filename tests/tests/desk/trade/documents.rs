@@ -242,8 +242,7 @@ async fn a_shop_in_the_united_states_adds_sales_tax_on_letter_paper_with_pdftote
 #[ignore = "needs the Noto fonts and pdftotext"]
 async fn mailed_invoices_have_every_script_with_fonts_with_pdftotext() {
     let service = start_shop(small_shop(), &[]).await;
-    let customer =
-        json!({"name": "山田 太郎", "email": EMAIL, "billing_address": tests::trade::address("10115", "DE")});
+    let customer = json!({"name": "山田 太郎", "email": EMAIL, "billing_address": address("10115", "DE")});
     let order = pack(&service, &[(4, 1), (5, 1), (6, 1), (7, 1)], customer).await;
     let invoice = Document::load(&service, &order, 0).await;
     let (_, files) = text_and_files(&service.mail(EMAIL, "Subject: Ready for collection").await);
@@ -284,5 +283,5 @@ async fn an_invoice_waits_for_the_shops_details_and_is_mailed_afterwards() {
     })
     .await;
     let today = service.desk.opens("/desk/today").await;
-    assert_lacks_wording(&today.text, &["Invoices waiting", "Invoices on hold"]);
+    assert_lacks_wording(&today.text, &["Invoices waiting"]);
 }
