@@ -25,6 +25,7 @@ pub mod steps;
 use crate::{advance_payment, balances};
 use domain::Fulfilment;
 use domain::booking::Direction;
+use domain::event::{Event, EventKind};
 use domain::online_payment::{Charge, DisputeState, Ending, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
 use domain::order::Order;
 use std::collections::BTreeSet;
@@ -185,7 +186,18 @@ pub fn is_disputed(order: &Order) -> bool {
 
 /// The charge from which the shop is about to pay back by itself, with the cents.
 pub fn automatic_refund(order: &Order) -> Option<(&Charge, u64)> {
-    open_refund(order).filter(|_| obstacles(order).is_empty())
+    open_refund(order).filter(|_| obstacles(order).is_empty() && !is_won_after_write_off(order))
+}
+
+/// Whether staff have credited the order while a dispute was lost, and the shop has won the appeal since. That credit may only
+/// have written off the loss, so staff decide about a refund.
+fn is_won_after_write_off(order: &Order) -> bool {
+    let reports = |event: &Event, state| matches!(&event.kind, EventKind::Online(online) if matches!(&**online, PaymentEvent::Disputed(one) if one.state == state));
+    let is_credit = |event: &Event| matches!(event.kind, EventKind::Credited(_) | EventKind::Returned(_));
+    let mut events = order.events.iter();
+    events.any(|event| reports(event, DisputeState::Lost))
+        && events.any(is_credit)
+        && events.any(|event| reports(event, DisputeState::Won))
 }
 
 /// The charge from which money has to go back, with the cents.

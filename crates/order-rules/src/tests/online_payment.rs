@@ -5,14 +5,14 @@ use crate::advance_payment::{has_lapsed, is_awaited, lapse_ms};
 use crate::ledger::join;
 use crate::online_payment::rounds::ROUND_MS;
 use crate::online_payment::steps::{self, Answer, Call, PaymentStep};
-use crate::online_payment::{automatic_refund, bookable_cents, obstacles, payment_url, review};
+use crate::online_payment::{automatic_refund, bookable_cents, obstacles, payment_url, review, staff_refund_cents};
 use crate::step_obstacle::{StepObstacle, Warning, is_stopped_as_test, step_obstacle};
 use crate::tasks::{PAYMENT_WAIT_MS, Task, ToDo, is_completed, is_open, mails, tasks};
 use domain::balance::BalanceId;
 use domain::booking::{Booking, Direction, Method};
 use domain::customer::Payment;
 use domain::draw::{BalanceEvent, Draw, DrawKey, DrawKind};
-use domain::event::{EventKind, Mail};
+use domain::event::{EventKind, Mail, Return};
 use domain::fulfilment::Remainder;
 use domain::online_payment::provider::{Failure, Refund, RefundRequest, RefundState, Search};
 use domain::online_payment::provider::{Session, SessionState};
@@ -21,7 +21,7 @@ use domain::online_payment::{
     ProviderId, RefundKey,
 };
 use domain::order::Order;
-use domain::{Fulfilment, FulfilmentStep, ItemId};
+use domain::{Fulfilment, FulfilmentStep, ItemId, Quantity};
 
 const FIRST_KEY: RefundKey = RefundKey { before: 0, attempt: 0 };
 
@@ -296,4 +296,16 @@ fn a_test_payment_stops_a_packed_order_only_in_a_public_shop() {
     order.advances.push(FulfilmentStep { to: Fulfilment::Packed, ..shipped().advances[0] });
     assert_eq!(step_obstacle(&order, Fulfilment::Shipped), Some(StepObstacle::Warning(Warning::TestPayment)));
     assert_eq!([true, false].map(|is_public| is_stopped_as_test(&order, is_public)), [true, false]);
+}
+
+#[test]
+fn staff_decide_about_a_refund_if_a_written_off_dispute_is_won() {
+    let mut order = opened(false);
+    charge(&mut order);
+    order.advances = shipped().advances;
+    let dispute = |state| PaymentEvent::Disputed(Dispute { id: id("dp"), cents: 3400, state });
+    add(&mut order, dispute(DisputeState::Lost));
+    assert!(record(&mut order, EventKind::Returned(Return::for_shelf(ItemId(1), 0, Quantity::ONE))));
+    add(&mut order, dispute(DisputeState::Won));
+    assert_eq!((automatic_refund(&order), staff_refund_cents(&order)), (None, 1000));
 }
