@@ -69,7 +69,8 @@ enum Command {
     Demo,
     /// Create a new shop's secrets and opening stock, for containers that then run one replica each
     ///
-    /// It starts nothing, and changes nothing if the shop exists. Run it with the data directory of the first catalog.
+    /// It starts nothing, and changes nothing if the shop exists. If PostgreSQL has the tables of an earlier version, it makes a
+    /// backup. Run it with the data directory of the first catalog.
     Create {
         /// Opening stock, in the format used by `bookend catalog import` [default: a few hundred classics]
         #[arg(long, env = "SEED", value_name = "FILE")]
@@ -329,7 +330,10 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Up { start, replicas } => start::up_only(&mut shop, &Start { only: replicas, ..start.start }).await?,
         Command::Run { start, sample_purchases } => return run::run(shop, &start, sample_purchases).await,
         Command::Demo => return crate::demo::demo().await,
-        Command::Create { stock } => shop.create(stock.as_deref())?,
+        Command::Create { stock } => {
+            shop.create(stock.as_deref())?;
+            crate::database::back_up_before_migration(shop).await?;
+        }
         Command::Down { replicas, .. } if replicas.is_empty() => stop::down(&shop, &[]).await?,
         Command::Down { replicas, force } => stop::down_only(&shop, &replicas, force).await?,
         Command::Reload { replicas } => reload::reload(&mut shop, &replicas).await?,

@@ -1,8 +1,11 @@
-//! Waits for a PostgreSQL that starts later than the shop, and refuses one that is set up unsafely.
+//! Waits for a PostgreSQL that starts later than the shop, refuses one that is set up unsafely, and backs it up for containers.
 
+use crate::back_up::{BackupArgs, back_up};
+use crate::data_checks::blocking;
 use crate::out::say;
+use crate::shop::Shop;
 use cluster::{Member, Roster, StoreAddress, Tier};
-use replica::{OpenError, Shared};
+use replica::{DataPlace, OpenError, Shared};
 use serve::command_line::Fatal;
 use std::time::{Duration, Instant};
 
@@ -52,4 +55,17 @@ pub(crate) async fn reject_unsafe_postgres(store: Option<&StoreAddress>) -> Resu
         Err(OpenError::Shared(sql::Error::Unsafe(reason))) => Err(Fatal::Failed(reason)),
         Ok(()) | Err(_) => Ok(()),
     }
+}
+
+/// Backs up a shop whose replicas will migrate their tables in PostgreSQL when they start.
+pub(crate) async fn back_up_before_migration(shop: Shop) -> Result<(), Fatal> {
+    let roster = shop.roster()?;
+    let catalogs: Vec<Member> = roster.in_tier(Tier::Catalog).cloned().collect();
+    wait_for_postgres(&roster, &catalogs, None).await?;
+    let places = shop.places(&roster);
+    if !blocking(move || Ok(places.iter().any(DataPlace::needs_shared_backup))).await? {
+        return Ok(());
+    }
+    let folder = replica::migration_backups(&shop.paths);
+    back_up(shop, BackupArgs::from_directory(folder)).await
 }

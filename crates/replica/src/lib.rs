@@ -50,7 +50,7 @@ pub use http::{Evidence, HeadsReport, Pushed, endpoints};
 pub use inspect::ChainCheck;
 pub use kind::{Journalled, Kind, SecretCheck};
 pub use link::{CatchUpError, Links, Pushes};
-pub use migration_backup::NO_MIGRATION_BACKUP;
+pub use migration_backup::{NO_MIGRATION_BACKUP, migration_backups};
 pub use offline::OfflineReader;
 pub use place::DataPlace;
 pub use private::{make_new_files_private, restrict_files};

@@ -256,6 +256,10 @@ async fn load_dump(shop: &Cluster, database: &Database) {
     let arguments = ["-X", "-q", "-v", "ON_ERROR_STOP=1", "-f", &file.to_string_lossy(), "postgres"];
     database.at(Server::First, "psql", &arguments).await.expect("the dump is loaded");
     shop.stores_in(Some(&format!("postgres://postgres@{}/postgres", database.hosts())));
+    // Compose runs this command before the replicas migrate their tables.
+    let output = shop.bookend(&["create"]).await;
+    let backups = fs::read_dir(shop.paths().root().join("before-update")).map(Iterator::count);
+    assert_eq!(backups.ok(), Some(1), "{}", output_text(&output));
 }
 
 /// Opens the data of a release, and checks what all releases have. Returns the shop and what its data must contain.
