@@ -99,7 +99,7 @@ enum Command {
         #[arg(long, default_value = "", hide_default_value = true, value_name = "NAME")]
         by: OperatorName,
         #[command(flatten)]
-        answers: import::answers::AnswerFlags,
+        answers: Box<import::answers::AnswerFlags>,
     },
     /// Fetch the covers for an import made at the desk. A frontend starts this command.
     #[command(hide = true)]
@@ -218,7 +218,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
                 country,
                 today,
                 with_stock,
-                answers: answers.into(),
+                answers: (*answers).into(),
                 ..ReadOptions::default()
             };
             let task = match (check, covers) {

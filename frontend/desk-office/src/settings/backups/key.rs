@@ -122,7 +122,7 @@ async fn confirm(desk: &Desk, form: KeyForm, keys: &KeyPair) -> HttpResponse {
         }
         // Like a backup, the file keeps its value when this administrator leaves.
         Ok(true) => {
-            desk.shop.changes.record(desk.who(), Note::BackupDownloaded(format!("backup-key-{code}.txt"))).await
+            desk.shop.changes.record(desk.who(), Note::BackupDownloaded(format!("backup-key-{code}.txt"))).await;
         }
         Ok(false) => (),
     }
