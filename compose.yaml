@@ -10,6 +10,7 @@ x-replica: &replica
   # A catalog hands over when it is stopped, and every replica finishes its requests.
   stop_grace_period: 15s
   healthcheck: { test: [CMD, /bookend, status, --here], interval: 10s, start_period: 30s }
+  environment: [NO_MIGRATION_BACKUP]
   depends_on:
     create: { condition: service_completed_successfully }
 
@@ -23,6 +24,7 @@ services:
     image: bookend:shop
     pull_policy: never
     command: [create]
+    environment: [NO_MIGRATION_BACKUP]
     healthcheck: { disable: true }
     # A new volume gets its owner from the image's directory /shared.
     volumes: [cataloga:/data, *secrets, *settings, shop:/shared]

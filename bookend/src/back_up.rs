@@ -46,7 +46,7 @@ const UNFINISHED: &str = ".unfinished";
 /// An unfinished file that has not grown for this long is from a backup that was killed. A newer one may be another machine's.
 const ABANDONED_AFTER: Duration = Duration::from_hours(1);
 
-const NO_KEY: &str = "the backup is on this machine only: backup_command gets only encrypted files, and the shop has no key yet. \
+pub(crate) const NO_KEY: &str = "backups stay on this machine: backup_command gets only encrypted files, and the shop has no key yet. \
     At the desk, open Settings, Backups, and press \"Create a backup key\". Or set `backup_recipient` in env.cfg";
 
 /// The options of the command.
@@ -236,7 +236,7 @@ impl Attempt {
         Sources::open(&self.shop, &self.roster, &self.secrets)
     }
 
-    /// The later program encrypts the backup for a rollback, in a way that it can reverse.
+    /// Returns the public keys that encrypt the backup. A backup for a rollback has none here, because the update encrypts it.
     fn recipients(&self, sources: &Sources) -> Result<Vec<String>, Fatal> {
         if self.is_for_rollback {
             return Ok(Vec::new());

@@ -62,6 +62,7 @@ pub(crate) async fn back_up_before_migration(shop: Shop) -> Result<(), Fatal> {
     let roster = shop.roster()?;
     let catalogs: Vec<Member> = roster.in_tier(Tier::Catalog).cloned().collect();
     wait_for_postgres(&roster, &catalogs, None).await?;
+    reject_unsafe_postgres(roster.store()).await?;
     let places = shop.places(&roster);
     if !blocking(move || Ok(places.iter().any(DataPlace::needs_shared_backup))).await? {
         return Ok(());

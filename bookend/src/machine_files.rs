@@ -149,7 +149,7 @@ impl MachineFiles {
         for name in SECRET_FILES.into_iter().rev() {
             match self.secrets.get(name) {
                 Some(text) => write_secret(&data, name, text).map_err(failed)?,
-                // The interrupted creation of another shop may have left it.
+                // This shop has no such secret, so the file is left over from the interrupted creation of another.
                 None if !shop.has_secrets() => drop(fs::remove_file(data.join(name))),
                 None => (),
             }

@@ -33,6 +33,11 @@ impl Shop {
                 && let Ok(state) = self.state(&member).await
             {
                 self.wait_for_copy(&roster, name, &JournalDetail::from_json(&state.detail), &staying).await?;
+            } else {
+                say_of(
+                    name,
+                    "not responding, so it may have orders that the others lack. Start it again before you remove it",
+                );
             }
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! Keeps the backup from before an update encrypted until a rollback needs it. The earlier program writes and reads only plain ones.
 
-use crate::back_up::saved_keys;
-use crate::out::say;
+use crate::back_up::{NO_KEY, saved_keys};
+use crate::out::{say, warn};
 use crate::programs::KeptProgram;
 use crate::restore;
 use crate::shop::{Shop, failed, failed_at};
@@ -15,8 +15,12 @@ use std::path::{Path, PathBuf};
 pub(super) fn encrypt(shop: &Shop, kept: &KeptProgram) -> Result<(), Fatal> {
     let Some(plain) = kept.backup() else { return Ok(()) };
     let secret = names_secret(shop)?;
-    let keys = saved_keys(&shop.roster()?, &restore::settings_in_backup(&plain)?, &secret);
+    let roster = shop.roster()?;
+    let keys = saved_keys(&roster, &restore::settings_in_backup(&plain)?, &secret);
     if keys.is_empty() {
+        if roster.backups().command.is_some() {
+            warn(format_args!("Warning: from now on, {NO_KEY}."));
+        }
         return Ok(());
     }
     replace(&plain, &plain.with_added_extension("age"), |output| {

@@ -30,7 +30,7 @@ pub struct Order {
     /// Other numbers of the order, if disconnected replicas sold it more than once.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub also: Vec<OrderNumber>,
-    /// The sales that it doesn't show in that case, by their entries and without steps.
+    /// The other sales of an order that was sold more than once, without their steps.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub other_sales: Vec<RecordedSale>,
     pub buyer: Buyer,

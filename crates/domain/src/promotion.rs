@@ -212,6 +212,8 @@ impl DiscountCap {
 pub struct PromotionRules {
     pub zone: Zone,
     pub cap: DiscountCap,
+    /// Whether the country's law fixes the prices to which the cap applies. Elsewhere, a cap may be the owner's own rule.
+    pub is_cap_legal: bool,
     /// Whether pages must compare a sale price with the lowest price of the 30 days before it.
     pub needs_prior_price: bool,
 }

@@ -192,7 +192,10 @@ pub fn automatic_refund(order: &Order) -> Option<(&Charge, u64)> {
 /// Whether staff have credited the order while a dispute was lost, and the shop has won the appeal since. That credit may only
 /// have written off the loss, so staff decide about a refund.
 fn is_won_after_write_off(order: &Order) -> bool {
-    let reports = |event: &Event, state| matches!(&event.kind, EventKind::Online(online) if matches!(&**online, PaymentEvent::Disputed(one) if one.state == state));
+    let reports = |event: &Event, state| match &event.kind {
+        EventKind::Online(online) => matches!(&**online, PaymentEvent::Disputed(dispute) if dispute.state == state),
+        _ => false,
+    };
     let is_credit = |event: &Event| matches!(event.kind, EventKind::Credited(_) | EventKind::Returned(_));
     let mut events = order.events.iter();
     events.any(|event| reports(event, DisputeState::Lost))

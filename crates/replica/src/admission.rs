@@ -122,7 +122,8 @@ impl Objection {
             Self::OtherSecrets => format!(
                 "the data in {place} needs secrets that are not in {}. Without them, customers can't sign in and \
                  addresses can't be read. Move any .token files out of that directory. Copy cluster.id, cluster.token and \
-                 all other .token files there from a backup or another of the shop's machines. If they are lost for good, see `bookend secrets accept --help`",
+                 all other .token files there from a backup or another of the shop's machines. If they are lost \
+                 for good, see `bookend secrets accept --help`",
                 place.paths.secrets().display()
             ),
         })

@@ -49,7 +49,7 @@ impl SharedAddresses {
         Self { is_public: Box::new(is_public), trusted, gateways, has_unknown_proxy, noticed: Mutex::default() }
     }
 
-    /// Returns those of the frontend that has got this request; `None` unless the shop is public.
+    /// Returns the shared addresses that the frontend of this request knows; `None` unless the shop is public.
     pub fn if_public(request: &HttpRequest) -> Option<&Self> {
         request.app_data::<Arc<Self>>().map(Arc::as_ref).filter(|addresses| addresses.is_public())
     }

@@ -42,25 +42,28 @@ impl ShopSettings {
 /// The file in which a frontend keeps the last [`Access`] that it has read.
 pub(crate) struct AccessFile {
     path: PathBuf,
-    stored: Mutex<Access>,
+    stored: Mutex<Option<Access>>,
 }
 
 impl AccessFile {
-    /// Returns the file with its content, which is the default if it is missing.
-    pub(crate) fn open(path: PathBuf) -> (Self, Access) {
-        let access =
-            std::fs::read(&path).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok()).unwrap_or_default();
-        (Self { path, stored: Mutex::new(access) }, access)
+    pub(crate) fn open(path: PathBuf) -> Self {
+        let access = std::fs::read(&path).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok());
+        Self { path, stored: Mutex::new(access) }
+    }
+
+    /// Returns `None` if this frontend has never read the settings.
+    pub(crate) fn content(&self) -> Option<Access> {
+        *self.stored.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Writes the file if it differs. After a failure, the next call tries again.
     pub(crate) fn update(&self, access: Access) {
         let mut stored = self.stored.lock().unwrap_or_else(PoisonError::into_inner);
-        if *stored == access {
+        if *stored == Some(access) {
             return;
         }
         match cluster::replace_file(&self.path, serde_json::json!(access).to_string().as_bytes(), 0o600) {
-            Ok(()) => *stored = access,
+            Ok(()) => *stored = Some(access),
             Err(error) => tracing::warn!(%error, "this frontend can't remember whether the shop is public"),
         }
     }

@@ -74,7 +74,8 @@ impl ShopSettings {
 
     pub fn promotion_rules(&self) -> PromotionRules {
         let needs_prior_price = self.country().is_some_and(|home| is_in_eu(home) || EEA.contains(&home.as_str()));
-        PromotionRules { zone: self.zone().clone(), cap: self.discount_cap(), needs_prior_price }
+        let is_cap_legal = usual_cap(self.country()).0.is_some();
+        PromotionRules { zone: self.zone().clone(), cap: self.discount_cap(), is_cap_legal, needs_prior_price }
     }
 
     pub fn discount_rules(&self, currency: &str) -> DiscountRules {

@@ -63,7 +63,8 @@ impl SettingsStore {
         deployment: Deployment,
         access_file: Option<PathBuf>,
     ) -> Self {
-        let (access_file, access) = access_file.map(AccessFile::open).unzip();
+        let access_file = access_file.map(AccessFile::open);
+        let access = access_file.as_ref().and_then(AccessFile::content);
         Self {
             logos: Logos::new(store),
             zip_tables: ZipTables::new(store),
@@ -112,6 +113,17 @@ impl SettingsStore {
         }
         self.refresh().await;
         complete().ok_or(ObjectsError::Unreachable)
+    }
+
+    /// Whether everyone may buy without naming a customer. The remembered answer serves while the cart replicas are down.
+    ///
+    /// # Errors
+    /// [`ObjectsError`] if this frontend has never read the settings, also before its last start, and can't now.
+    pub async fn has_open_purchases(&self) -> Result<bool, ObjectsError> {
+        if !self.has_table() && self.access_file.as_ref().is_some_and(|file| file.content().is_none()) {
+            self.loaded_for_editing().await?;
+        }
+        Ok(self.current().has_open_purchases())
     }
 
     /// Whether this frontend has read valid settings, or the shop can't have any.

@@ -9,16 +9,19 @@ use web::failure::PageRefusal;
 pub(crate) const CLOSED: &str = "This shop requires a token for orders without a customer; nothing was bought. Send \
     Authorization: Bearer followed by an API token, or order with a customer at /api/v1/orders.";
 
+const UNKNOWN: &str = "This frontend has not read the shop's settings yet; nothing was bought. Try again in a moment.";
+
 /// Checks that the caller may order without a customer: everybody, unless the shop has restricted that to tokens.
 ///
 /// # Errors
-/// 401 without a valid token, and 403 with one that only reads.
+/// 401 without a valid token, 403 with one that only reads, and 503 if the frontend has never read the settings.
 pub(crate) async fn check_anonymous_purchase(shop: &Shop, request: &HttpRequest) -> Result<(), Problem> {
-    // Unread settings stop no sale, so that the shop sells while its cart replicas are down.
-    if shop.settings.current().has_open_purchases() {
+    let is_open = shop.settings.has_open_purchases().await;
+    if is_open == Ok(true) {
         return Ok(());
     }
     if bearer(request).is_none() {
+        is_open.map_err(|_| Problem::definite(503, ProblemKind::NotNow, UNKNOWN))?;
         return Err(Problem::definite(401, ProblemKind::MissingToken, CLOSED));
     }
     seller(request).await.map(drop)
@@ -33,7 +36,9 @@ pub(crate) async fn check_anonymous_form(
     request: &HttpRequest,
     way_back: &str,
 ) -> Result<(), PageRefusal> {
-    check_anonymous_purchase(shop, request).await.map_err(|_| {
-        PageRefusal::from(Problem::definite(403, ProblemKind::MissingToken, CLOSED)).with_way_back(way_back.to_owned())
+    check_anonymous_purchase(shop, request).await.map_err(|problem| {
+        let problem =
+            if problem.status == 503 { problem } else { Problem::definite(403, ProblemKind::MissingToken, CLOSED) };
+        PageRefusal::from(problem).with_way_back(way_back.to_owned())
     })
 }

@@ -60,8 +60,8 @@ async fn page(app: &AppState, Next { after, left }: Next, shows_ids: bool) -> Re
 
 /// The lines of one order as rows of the list.
 ///
-/// The list needs no token on this machine, and the id of an order with a customer gives access to the customer's address. Only operators get the
-/// full id.
+/// The list needs no token on this machine, and the id of an order with a customer gives access to the customer's address. Only
+/// operators get the full id.
 fn rows(app: &AppState, stored: &StoredOrder, shows_ids: bool) -> String {
     let uuid =
         if shows_ids || stored.order.terms.is_none() { stored.order.id } else { stored.order.id.without_secret() };

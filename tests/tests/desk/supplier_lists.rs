@@ -116,7 +116,12 @@ async fn a_list_changes_what_it_has_brought_and_not_what_staff_have_corrected() 
 
 #[tokio::test]
 async fn a_typed_price_stays_unless_the_law_fixes_it() {
-    let service = Service::start_with_settings(small_shop(), STOCK, &[SUPPLIERS, ("country", "GB"), ("vat", "")]).await;
+    let service = Service::start_with_settings(
+        small_shop(),
+        STOCK,
+        &[SUPPLIERS, ("country", "GB"), ("vat", ""), ("fixed_prices", "30")],
+    )
+    .await;
     let list =
         |price| format!("isbn,title,price,availability\n{COMMA},Comma,{price},yes\n{BADGER},Badger,{price},yes\n");
     let type_price =

@@ -48,6 +48,12 @@ async fn a_frontend_without_cart_replicas_remembers_that_purchases_need_a_token(
     let service = Service::start_with_settings(Cluster::builder(), STOCK, &[("open_purchases", "token")]).await;
     restart_without_cart_replicas(&service.shop).await;
     assert_eq!(buy(&service.shop).await, 401);
+
+    // A frontend that has never read the settings doesn't guess.
+    service.shop.kill("frontend").await;
+    service.shop.wipe("frontend");
+    service.shop.restart("frontend").await;
+    service.shop.get("frontend", "/buy?id=1").await.fails(503, "has not read the shop's settings");
 }
 
 #[tokio::test]

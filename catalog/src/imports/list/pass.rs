@@ -47,7 +47,8 @@ impl<'a> ListPass<'a> {
     }
 
     fn is_price_binding(&self, book: &ItemState) -> bool {
-        let is_fixed = self.reading.promotion_rules.as_ref().is_some_and(|rules| rules.cap.percent_for(book).is_some());
+        let rules = self.reading.promotion_rules.as_ref();
+        let is_fixed = rules.is_some_and(|rules| rules.is_cap_legal && rules.cap.percent_for(book).is_some());
         is_fixed || self.reading.answers.takes_list_prices
     }
 
@@ -72,10 +73,10 @@ impl<'a> ListPass<'a> {
                     ListRow { book, writers, supplier: &self.numbers, is_price_binding: self.is_price_binding(book) };
                 let keeps_row = list_row.keeps_own_price(row.fields.cost, self.last);
                 if let Some(listed) = row.fields.cost.filter(|listed| *listed != book.cost.value)
-                    && (keeps_row || list_row.has_staff_price())
+                    && (keeps_row || list_row.has_staff_price(self.last))
                 {
                     self.kept_prices.add(|| ListNote::KeptPrice(book.title.value.clone(), book.cost.value, listed));
-                    self.staff_prices += u64::from(list_row.has_staff_price());
+                    self.staff_prices += u64::from(list_row.has_staff_price(self.last));
                     keeps_price = true;
                 }
                 if keeps_row {

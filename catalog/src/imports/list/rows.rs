@@ -34,15 +34,20 @@ impl ListRow<'_> {
     /// has come from a list, or was that of the last one and may be replaced.
     pub(crate) fn keeps_own_price(&self, price: Option<Money>, last: &SupplierList) -> bool {
         let had_list_price = last.price(self.book.id) == Some(self.book.cost.value);
-        let follows_list = matches!(self.writers.price, Writer::List(_)) || had_list_price && !self.has_staff_price();
+        let follows_list =
+            matches!(self.writers.price, Writer::List(_)) || had_list_price && !self.has_staff_price(last);
         price.is_some_and(|price| self.book.differs_from_list(price)) && !follows_list
     }
 
-    /// Whether the book has a price that staff have typed, into a form or into a file of their own, and that no list replaces.
-    pub(crate) fn has_staff_price(&self) -> bool {
-        matches!(self.writers.price, Writer::Staff | Writer::StaffFile)
-            && !self.book.cost.value.is_zero()
-            && !self.is_price_binding
+    /// Whether the book has a price of staff's that no list replaces. A file of the shop's that agreed with the last list has only
+    /// repeated the list's price.
+    pub(crate) fn has_staff_price(&self, last: &SupplierList) -> bool {
+        let is_by_staff = match self.writers.price {
+            Writer::Staff => true,
+            Writer::StaffFile => last.price(self.book.id) != Some(self.book.cost.value),
+            Writer::FirstFile | Writer::List(_) => false,
+        };
+        is_by_staff && !self.book.cost.value.is_zero() && !self.is_price_binding
     }
 
     /// Leaves in a row's titles, series, authors, topic and first day of sale only what it may change. Returns whether it would

@@ -421,7 +421,7 @@ fn odd_books_survive_an_export() {
         usize::try_from(seed >> 33).expect("31 bits") % bound
     };
     let (zone, cap) = (domain::calendar::Zone::UTC, domain::promotion::DiscountCap(None));
-    let promotion_rules = Some(domain::promotion::PromotionRules { zone, cap, needs_prior_price: false });
+    let promotion_rules = Some(domain::promotion::PromotionRules { zone, cap, ..Default::default() });
     let reading = ReadOptions { promotion_rules, ..ReadOptions::default() };
     for id in 1..=600 {
         let book = odd_book(id, &mut below);

@@ -192,7 +192,7 @@ problem_kinds! {
 
     // Orders.
     NoSuchOrder = "no-such-order",
-    /// The order has a new link, because staff have corrected its e-mail address. Only pages use it.
+    /// The order has a new link, because this one may have reached a stranger. Only pages use it.
     LinkReplaced = "link-replaced",
     /// The replica has no customer data with this id.
     NoSuchCustomer = "no-such-customer",

@@ -62,7 +62,7 @@ impl DiscountForm<'_> {
         let reason = Field::new(REASON, words.reason()).with_control(Control::from_choices(reasons, self.reason));
         // One reason stands for both kinds of libraries, which German law treats differently.
         let is_german = settings.country().is_some_and(|country| country.as_str() == "DE");
-        let reason = Field { hint: if is_german { words.german_libraries().into() } else { String::new() }, ..reason };
+        let reason = Field { hint: if is_german { words.library_cap_hint().into() } else { String::new() }, ..reason };
         Fields::new(texts, vec![discount.with_class("half"), reason.with_class("half")], errors).without_autocomplete()
     }
 }

@@ -78,6 +78,13 @@ pub struct Bought {
     pub customer: Option<Customer>,
 }
 
+impl Bought {
+    /// Whether an earlier request may have made the order. An anonymous order doesn't tell.
+    pub const fn may_be_repeat(&self) -> bool {
+        self.customer.is_none()
+    }
+}
+
 impl From<Receipt> for Bought {
     fn from(receipt: Receipt) -> Self {
         Self { receipt, customer: None }
@@ -162,10 +169,7 @@ impl Checkout {
         let request = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
         let request = Purchase { quote: purchase.quote.clone(), ..request };
         let bought = self.buy_with_id(request, purchase.recipient.as_ref(), purchase.from, seen).await?;
-        if bought.customer.is_none() {
-            let customer = purchase.recipient.as_ref().map(|recipient| &recipient.customer);
-            self.check_same_customer(&bought.receipt.order, customer).await?;
-        }
+        self.check_repeat(&bought, purchase.recipient.as_ref()).await?;
         Ok(bought)
     }
 

@@ -9,7 +9,7 @@ mod stock;
 pub use earmarks::{DeliveredTitle, Earmark, EarmarkOutcome};
 pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 
-use super::checkout::{Bought, Checkout, KeyedPurchase, PurchaseError, other_order};
+use super::checkout::{Checkout, KeyedPurchase, PurchaseError, other_order};
 use crate::books::browse::Book;
 use crate::common::derived_key;
 use crate::order_reader::listing::{HandoverFilter, ListedOrder, OrderFilter, Page, Tab};
@@ -19,7 +19,7 @@ use crate::stock::inventory::Inventory;
 use crate::stock::on_order::OnOrder;
 use domain::event::Return;
 use domain::offers::StockedOffer;
-use domain::order::{Order, Receipt};
+use domain::order::Order;
 use domain::sale::{Basket, Line, QuoteLine, Refused};
 use domain::{
     Buyer, Fulfilment, IdempotencyKey, ItemId, MINUTE_MS, Money, OperatorName, OrderId, Problem, ProblemKind, Quantity,
@@ -257,11 +257,13 @@ impl Counter {
         if !is_as_shown && !self.checkout.has_order(&purchase).await? {
             return Ok(None);
         }
-        let Bought { receipt: Receipt { order, .. }, customer } = self.checkout.buy(&purchase, &mut seen).await?;
+        let bought = self.checkout.buy(&purchase, &mut seen).await?;
+        let is_new = !bought.may_be_repeat();
+        let order = bought.receipt.order;
         // Another tab may have placed this list with another discount, delivery rate or way to pay.
         let has_same_terms =
             order.first_total_cents() == total_cents && order.terms.as_ref().map(|terms| terms.payment) == payment;
-        if customer.is_some() || has_same_terms { Ok(Some(order)) } else { Err(other_order(&order)) }
+        if is_new || has_same_terms { Ok(Some(order)) } else { Err(other_order(&order)) }
     }
 }
 

@@ -103,11 +103,11 @@ texts! {
         link_replaced:
             en (
                 "This link has been replaced",
-                "The email address for this order has changed, so the order has a new link. If you haven’t received it, choose “Your orders” at the bottom of this page.",
+                "To keep it private, this order has a new link. If you haven’t received it by email, choose “Your orders” at the bottom of this page.",
             ),
             de (
                 "Dieser Link wurde ersetzt",
-                "Die E-Mail-Adresse zu dieser Bestellung hat sich geändert, deshalb gibt es einen neuen Link. Falls Sie ihn nicht erhalten haben, wählen Sie unten auf dieser Seite „Ihre Bestellungen“.",
+                "Zum Schutz Ihrer Daten hat diese Bestellung einen neuen Link. Falls Sie ihn nicht per E-Mail erhalten haben, wählen Sie unten auf dieser Seite „Ihre Bestellungen“.",
             );
         gone:
             en ("This page is no longer available", "We’ve taken it down."),

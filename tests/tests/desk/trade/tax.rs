@@ -176,6 +176,15 @@ async fn pack_without_invoice(service: &Service, order: &PlacedOrder, rate: &str
 
 #[tokio::test]
 #[ignore = "slow"]
+async fn added_tax_that_was_only_a_guess_is_corrected_before_the_invoice() {
+    let service = start(&[], &[("country", "NZ"), ("delivery", ""), ("vat", "NZ 5"), ("tax_mode", "added")]).await;
+    let lamp = PlacedOrder::place(&service, &[(2, 1)], None).await;
+    pack_without_invoice(&service, &lamp, "“Other goods” (New Zealand)").await;
+    service.submits("/desk/settings", &[("vat", "NZ 5\nNZ standard 15")]).await;
+    lamp.document(&service, 0).await.has_text(&["€3.00", "€23.00"]);
+}
+
+#[tokio::test]
 async fn an_invoice_waits_until_its_goods_have_a_rate() {
     let service = start(&[], &[("vat", ""), ("delivery", "DE 1\nAT 1\nCH 1")]).await;
     let set_rates = async |rates| service.submits("/desk/settings", &[("vat", rates)]).await;

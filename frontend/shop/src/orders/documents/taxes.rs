@@ -1,7 +1,9 @@
 //! Brings the tax of an order up to date before its invoice, and lets staff exempt it.
 
 use super::Documents;
+use domain::billing::Hold;
 use domain::calendar::Date;
+use domain::customer::Country;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::tax::{Exemption, TaxClass, Taxes};
@@ -76,8 +78,8 @@ pub(in crate::orders) fn at_new_place(
 
 /// Returns how an order is taxed on its day of supply; `None` if that changes nothing.
 ///
-/// The total that the customer agreed to stays. So added tax is changed only by a new address, and the order's prices include
-/// tax if they did at the sale.
+/// The total that the customer agreed to stays. So added tax is changed only by a new address, or by a rate that the sale
+/// lacked. The order's prices include tax if they did at the sale.
 fn new_assessment(
     settings: &ShopSettings,
     order: &Order,
@@ -99,7 +101,14 @@ fn new_assessment(
     let has_first_rate = order.lines.iter().any(|line| gains_rate(old.class(line.item)));
     let has_other_district = has_new_code && has_other_rates && !settings.pricing.zip_rates.is_empty();
     let has_moved = (new.country, &new.region) != (old.country, &old.region) || has_other_district;
+    // An American state's rate is for all goods, and a place without any rate owes nothing.
+    let was_guessed = if old.rates.is_empty() {
+        matches!(order.document_hold(), Some((_, Hold::ShopDetails)))
+    } else {
+        old.country != Some(Country::UNITED_STATES)
+    };
+    let needs_rates = if old.is_added { has_first_rate && was_guessed } else { has_other_rates || has_first_rate };
     // Rates that were removed from the settings by mistake must not make an order tax-free.
-    let takes_rates = (has_other_rates || has_first_rate) && !old.is_added && !new.rates.is_empty();
+    let takes_rates = needs_rates && !new.rates.is_empty();
     (takes_rates || (has_moved && (old.is_added || !has_other_rates))).then_some(new)
 }

@@ -17,7 +17,7 @@ use payments::{Failure, PaymentQuery, Provider as _, ProviderId, Reversal, Rever
 use serve::clock;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 const INTERVAL_MS: u64 = 6 * HOUR_MS;
 /// The first pause after a failure. It doubles up to [`MAX_RETRY_MS`].
@@ -27,6 +27,8 @@ const MAX_RETRY_MS: u64 = 30 * MINUTE_MS;
 const FIRST_PERIOD_MS: u64 = 120 * DAY_MS;
 /// How far two periods overlap, because the provider's clock may differ.
 const OVERLAP_MS: u64 = 2 * DAY_MS;
+/// How long the provider may be unavailable before staff are told.
+const MAX_OUTAGE: Duration = Duration::from_hours(24);
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 impl OnlinePayments {
@@ -34,15 +36,18 @@ impl OnlinePayments {
     pub(crate) async fn watch_reversals(self: Arc<Self>) {
         let mut since_ms = clock::now_ms().saturating_sub(FIRST_PERIOD_MS);
         let mut retry_ms = MIN_RETRY_MS;
+        let mut last_success = Instant::now();
         loop {
             let start_ms = clock::now_ms();
             let result = self.record_reversals(since_ms).await;
-            let is_refused = result.as_ref().is_err_and(|failure| !matches!(failure, Failure::Unavailable(_)));
-            self.are_reversals_refused.store(is_refused, Ordering::Relaxed);
+            let is_lasting =
+                |failure: &Failure| !matches!(failure, Failure::Unavailable(_)) || last_success.elapsed() > MAX_OUTAGE;
+            self.are_reversals_refused.store(result.as_ref().is_err_and(is_lasting), Ordering::Relaxed);
             let pause_ms = match result {
                 Ok(()) => {
                     since_ms = start_ms.saturating_sub(OVERLAP_MS);
                     retry_ms = MIN_RETRY_MS;
+                    last_success = Instant::now();
                     INTERVAL_MS
                 }
                 Err(error) => {
@@ -59,7 +64,7 @@ impl OnlinePayments {
         }
     }
 
-    /// Whether the last search for refunds and disputes has failed for another reason than an outage.
+    /// Whether the last search for refunds and disputes has failed for another reason than a short outage.
     pub fn are_reversals_refused(&self) -> bool {
         self.are_reversals_refused.load(Ordering::Relaxed)
     }

@@ -121,10 +121,8 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
             (result, _) => result?,
         };
         let order = &bought.receipt.order;
-        if bought.customer.is_none() {
-            let customer = purchase.recipient.as_ref().map(|recipient| &recipient.customer);
-            shop.buying.checkout.check_same_customer(order, customer).await.map_err(|error| Problem::from(&error))?;
-        }
+        let repeat = shop.buying.checkout.check_repeat(&bought, purchase.recipient.as_ref()).await;
+        repeat.map_err(|error| Problem::from(&error))?;
         let requested = RequestedTerms {
             customer: customer.as_ref(),
             discount_code: discount_code.as_deref(),

@@ -116,7 +116,7 @@ async fn create_order(
 /// Refuses a request whose key has made an order with other terms.
 pub(super) fn check_same_terms(bought: &Bought, requested: &RequestedTerms<'_>) -> Result<(), Problem> {
     let order = &bought.receipt.order;
-    if bought.customer.is_some() || requested.are_those_of(order) { Ok(()) } else { Err((&other_order(order)).into()) }
+    if !bought.may_be_repeat() || requested.are_those_of(order) { Ok(()) } else { Err((&other_order(order)).into()) }
 }
 
 /// Lets the customer pay with these gift cards.

@@ -264,10 +264,7 @@ impl CheckoutVisit<'_> {
         let from = visitor::limited_buyer(self.request).await;
         let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient, from };
         let bought = self.shop.buying.carts.checkout(&mut self.session, &purchase).await?;
-        if bought.customer.is_none() {
-            let customer = purchase.recipient.as_ref().map(|recipient| &recipient.customer);
-            self.shop.buying.checkout.check_same_customer(&bought.receipt.order, customer).await?;
-        }
+        self.shop.buying.checkout.check_repeat(&bought, purchase.recipient.as_ref()).await?;
         Ok(bought.receipt)
     }
 

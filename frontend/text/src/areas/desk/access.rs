@@ -104,7 +104,7 @@ texts! {
         no_tokens: en "You don’t have any API tokens.", de "Sie haben keine API-Tokens.";
         token_created(day, name): en "Created on {day} by {name}", de "Angelegt am {day} von {name}";
         token_taken_over_by(created, name): en "{created}, taken over by {name}", de "{created}, übernommen von {name}";
-        token_ended(name): en "Ended when {name} left", de "Mit dem Zugang von {name} erloschen";
+        token_ended(name): en "Ended: {name} is no longer an administrator", de "Erloschen: {name} hat keine Verwaltungsrechte mehr";
         take_over: en "Take over", de "Übernehmen";
         take_over_hint(name):
             en "The token will then work for as long as you’re an administrator. If {name} may have kept a copy, create a new token instead.",
