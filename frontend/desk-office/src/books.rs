@@ -328,7 +328,7 @@ async fn render(
             isbn: state.isbn.value,
             authors: texts.authors(&state.authors.value),
             is_archived: state.is_archived(),
-            details: fields::details(texts, state),
+            details: fields::details(texts, &desk.settings(), state),
             cents,
             price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
             price: texts.money(cents.into(), &shop.currency),

@@ -85,6 +85,7 @@ async fn a_used_link_does_not_subscribe_a_removed_address_again() {
     let used = link(&service, ADA).await;
     visitor.posts(&used, &[]).await.has_status(200);
     service.posts(DESK, &[("what", "remove"), ("email", ADA)]).await.has_status(200);
+    assert_lacks(&visitor.opens(&used).await.has_status(404).text, &[ADA]);
     visitor.posts(&used, &[]).await.has_status(404).has_text(&["Enter your address to get a new one"]);
     assert_eq!(listed(&service).await, [""; 0]);
 

@@ -2,6 +2,7 @@
 
 use domain::people::{Role, people};
 use domain::{BookField, ItemState};
+use settings::ShopSettings;
 use text::{Fact, Texts};
 
 /// The fields of files, in the order in which staff choose among them.
@@ -38,7 +39,9 @@ pub(crate) const FIELDS: [BookField; 29] = [
 ];
 
 /// Returns what is known about the edition.
-pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<Fact> {
+pub(super) fn details(texts: Texts, settings: &ShopSettings, book: &ItemState) -> Vec<Fact> {
+    // The book has the name that its supplier had when it was chosen.
+    let supply = settings.supplier(&book.supply.value).map_or(&book.supply.value, |supplier| &supplier.name);
     let details = [
         (BookField::Subtitle, Some(book.subtitle.value.clone())),
         (BookField::Series, Some(book.series.value.clone())),
@@ -52,7 +55,7 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<Fact> {
         (BookField::Manufacturer, Some(book.manufacturer.value.clone())),
         (BookField::Handle, Some(book.handle.value.clone())),
         (BookField::Shelf, Some(book.shelf().to_owned())),
-        (BookField::Supply, Some(supply_name(texts, &book.supply.value))),
+        (BookField::Supply, Some(supply_name(texts, supply))),
         (BookField::Expected, book.expected.value.map(|day| texts.day(day))),
         (BookField::OnSale, book.on_sale.value.map(|day| texts.day(day))),
         (BookField::StockOnly, book.stock_only.value.then(|| texts.desk_discounts().yes().into())),

@@ -61,6 +61,8 @@ pub(super) struct Progress {
     tenfold: Option<u64>,
     /// Whether books keep prices that differ from those of a supplier's list.
     keeps_prices: bool,
+    /// Whether the file is a list whose prices are binding.
+    has_fixed_prices: bool,
     brings_nothing: bool,
     is_inventory: bool,
     digest: String,
@@ -133,6 +135,7 @@ impl Progress {
                 && !brings_nothing,
             choices,
             keeps_prices: !status.options.answers.takes_list_prices && preview.is_some_and(keeps_prices),
+            has_fixed_prices: is_list && shop.settings.current().promotion_rules().is_cap_legal,
             brings_nothing,
             is_inventory: status.export == SHOPIFY_INVENTORY,
             tenfold: preview.map(|preview| preview.tenfold).filter(|books| *books > 0),

@@ -8,6 +8,7 @@ use domain::customer::Country;
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber};
 use settings::Setting;
+use shop::orders::packing::cents_on_delivery;
 use text::{Texts, countries};
 
 /// Maximum characters that a warning names.
@@ -20,22 +21,26 @@ pub(super) struct DocumentWarning {
     pub(super) setting: Option<Setting>,
 }
 
-/// Returns the warnings about the documents of an order.
+/// Returns the warnings about the documents and the parcel of an order.
 pub(super) async fn for_order(desk: &Desk, order: &Order) -> Vec<DocumentWarning> {
     let mut warnings = Vec::new();
-    let address = address_warning(desk, order).await;
     match order.document_hold() {
         Some((_, Hold::ShopDetails)) => {
             let missing = setup::document_warnings(&desk.settings(), desk.texts).into_iter();
             warnings.extend(missing.map(|one| DocumentWarning { text: one.text, setting: Some(one.setting) }));
         }
-        Some((_, Hold::Customer)) if address.is_none() => {
+        Some((_, Hold::Customer)) if desk.shop.order_reader.customer(order).await.is_none() => {
             warnings.push(DocumentWarning { text: desk.texts.desk_documents().needs_customer().into(), setting: None });
         }
         Some((_, Hold::Customer)) | None => (),
     }
     warnings.extend(rate_warning(desk, order));
-    warnings.extend(address.map(|text| DocumentWarning { text: text.into(), setting: None }));
+    warnings
+        .extend(address_warning(desk, order).await.map(|text| DocumentWarning { text: text.into(), setting: None }));
+    if let Some(cents) = cents_on_delivery(order).filter(|_| !order.fulfilment().next().is_empty()) {
+        let text = desk.texts.desk_bulk().collect_on_delivery(desk.texts.money(cents, &desk.shop.currency));
+        warnings.push(DocumentWarning { text, setting: None });
+    }
     if let Some(missing) = desk.shop.orders.documents.missing_characters(order).await {
         warnings.push(DocumentWarning { text: font_warning(desk.texts, &[order.number], &missing), setting: None });
     }

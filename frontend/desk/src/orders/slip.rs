@@ -16,6 +16,7 @@ use order_rules::advance_payment;
 use order_rules::step_obstacle::has_test_money;
 use settings::ShopSettings;
 use shop::order_reader::listing::ListedOrder;
+use shop::orders::packing::cents_on_delivery;
 use text::{Language, Link, Texts, countries};
 use web::order_lines::OrderLine;
 use web::page::see_other;
@@ -55,6 +56,8 @@ struct Parcel {
     gift_message: Option<String>,
     /// Why the books must not leave the shop.
     warning: Option<&'static str>,
+    /// The amount to collect on delivery, which only the label shows.
+    cash_on_delivery: Option<String>,
 }
 
 impl Parcel {
@@ -93,6 +96,8 @@ impl Parcel {
             lines,
             gift_message: customer.and_then(|customer| customer.gift_message).map(String::from),
             warning,
+            cash_on_delivery: cents_on_delivery(&order)
+                .map(|cents| desk.texts.desk_bulk().cash_on_delivery(desk.texts.money(cents, &desk.shop.currency))),
         }
     }
 }

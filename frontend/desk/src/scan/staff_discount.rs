@@ -52,9 +52,12 @@ impl DiscountForm<'_> {
         };
         let reasons = DiscountReason::ALL.map(|reason| Choice::new(reason.as_str(), label(reason)));
         let reasons = std::iter::once(Choice::new("", "–")).chain(reasons).collect();
+        let chosen = DiscountReason::ALL.into_iter().find(|reason| reason.as_str() == self.reason);
+        let typed = parse_percent(self.discount.trim().trim_start_matches('-'), 100);
+        let exceeded_cap = chosen.and_then(|reason| settings.reason_cap(reason).0).filter(|cap| typed > Some(*cap));
         let discount = Field {
             value: self.discount.into(),
-            hint: words.staff_discount_hint().into(),
+            hint: exceeded_cap.map_or_else(|| words.staff_discount_hint().into(), |cap| words.cut_to_cap(cap)),
             is_optional: true,
             max: 20,
             ..Field::new(DISCOUNT, words.staff_discount())

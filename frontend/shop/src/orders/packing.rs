@@ -189,6 +189,13 @@ impl OrderService {
     }
 }
 
+/// The cents that the person who delivers the parcel has to collect, if any.
+pub fn cents_on_delivery(order: &Order) -> Option<u64> {
+    let payment = order.terms.as_ref().filter(|_| order.is_delivery())?.payment;
+    Some(order.payment_due_cents())
+        .filter(|cents| *cents > 0 && settings::payment_method::is_taken_at_handover(payment))
+}
+
 /// Returns the number of copies that the customer still wants. Forms send it back, so that staff notice a change while they pack.
 pub fn copies_to_pack(order: &Order) -> u32 {
     order.lines.iter().map(|line| order.wanted_units(line.item)).sum()

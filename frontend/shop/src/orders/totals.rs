@@ -48,6 +48,9 @@ impl Totals {
     pub fn from_order(texts: Texts, currency: &str, order: &Order) -> Self {
         let delivery = order.is_delivery().then(|| texts.delivery_name(order.rate_name()));
         let mut totals = Self::new(texts, currency, &order.ordered_amounts(), delivery);
+        if has_guessed_tax(order) {
+            totals.tax_notes.clear();
+        }
         if let Some(discount) = order.discount() {
             totals.note_discount(texts, currency, &discount.name, order.saved_cents(&order.ordered().lines));
         }
@@ -74,6 +77,15 @@ impl Totals {
         let rows = self.parts.iter().chain([&self.total]).chain(&self.tax_notes);
         rows.map(|row| format!("{}\t{}", row.label, row.amount))
     }
+}
+
+/// Whether the prices include tax, and an article has only the rate of another class so far.
+fn has_guessed_tax(order: &Order) -> bool {
+    let taxes = order.taxes();
+    let is_guessed = |item| {
+        !taxes.rates.contains_key(&taxes.class(item)) && taxes.tax(item).is_some_and(|tax| tax.exemption.is_none())
+    };
+    !taxes.is_added && order.invoice().is_none() && order.lines.iter().any(|line| is_guessed(line.item))
 }
 
 /// Names the amount that a rate applies to only if there are several rates.

@@ -92,20 +92,23 @@ impl Subscribers {
     }
 
     /// Returns `None` if the code is forged or has expired.
-    pub fn read_code(&self, code: &str) -> Option<SignUp> {
+    fn read_code(&self, code: &str) -> Option<SignUp> {
         let (email, at_ms, form, language) = self.unseal(code)?;
         is_link_valid(at_ms + LINK_LIFETIME_MS, LINK_LIFETIME_MS).then_some(SignUp { email, at_ms, form, language })
     }
 
-    /// Adds an address, unless it was removed after this sign-up. Returns whether it is on the list. One that was there already
-    /// keeps its first consent.
-    pub async fn confirm(&self, sign_up: SignUp) -> Result<bool, Problem> {
+    /// Like [`Self::read_code`], but also returns `None` if the address was removed after this sign-up.
+    pub async fn open_link(&self, code: &str) -> Result<Option<SignUp>, Problem> {
+        let Some(sign_up) = self.read_code(code) else { return Ok(None) };
         let (table, key) = self.place(&sign_up.email);
         let contents = table.certain().await?;
-        if contents.get(&REMOVAL, &key).is_some_and(|removed_ms| removed_ms >= sign_up.at_ms) {
-            return Ok(contents.has(&SUBSCRIBER, &key));
-        }
-        self.add(&Subscriber { sign_up, confirmed_ms: clock::now_ms() }).await.map(|()| true)
+        let is_removed = contents.get(&REMOVAL, &key).is_some_and(|removed_ms| removed_ms >= sign_up.at_ms);
+        Ok((!is_removed || contents.has(&SUBSCRIBER, &key)).then_some(sign_up))
+    }
+
+    /// Adds an address. One that is on the list already keeps its first consent.
+    pub async fn confirm(&self, sign_up: SignUp) -> Result<(), Problem> {
+        self.add(&Subscriber { sign_up, confirmed_ms: clock::now_ms() }).await
     }
 
     pub async fn find(&self, email: &Email) -> Result<Option<Subscriber>, Problem> {

@@ -95,18 +95,17 @@ fn expired(request: &HttpRequest) -> HttpResponse {
     sign_up_form(request, "").refuse(StatusCode::NOT_FOUND, error)
 }
 
-pub(super) async fn show_question(shop: Data<Shop>, code: Path<String>, request: HttpRequest) -> HttpResponse {
-    let sign_up = shop.people.subscribers.read_code(&code);
-    sign_up.map_or_else(|| expired(&request), |sign_up| question(&request, &sign_up.email).show())
+pub(super) async fn show_question(shop: Data<Shop>, code: Path<String>, request: HttpRequest) -> PageResult {
+    let sign_up = shop.people.subscribers.open_link(&code).await?;
+    Ok(sign_up.map_or_else(|| expired(&request), |sign_up| question(&request, &sign_up.email).show()))
 }
 
 pub(super) async fn confirm(shop: Data<Shop>, code: Path<String>, request: HttpRequest) -> PageResult {
     serve::intent::reject_cross_site(&request)?;
-    let Some(sign_up) = shop.people.subscribers.read_code(&code) else { return Ok(expired(&request)) };
+    let Some(sign_up) = shop.people.subscribers.open_link(&code).await? else { return Ok(expired(&request)) };
     let (texts, email) = (visitor::texts(&request), sign_up.email.clone());
     Ok(match shop.people.subscribers.confirm(sign_up).await {
-        Ok(false) => expired(&request),
-        Ok(true) => dialog(&request, texts.newsletter().thanks(), texts.newsletter().confirmed(email.as_str())).show(),
+        Ok(()) => dialog(&request, texts.newsletter().thanks(), texts.newsletter().confirmed(email.as_str())).show(),
         Err(problem) => {
             let error = Error::in_field("", texts.failures().resend_form());
             serve::reply::explain(question(&request, &email).refuse(status_of(&problem), error), &problem)

@@ -24,6 +24,9 @@ texts! {
         nothing_listed:
             en "None of the titles in this list can be offered. The reasons are listed below.",
             de "Kein Titel dieser Liste lässt sich anbieten. Die Gründe stehen unten.";
+        fixed_prices_follow:
+            en "Fixed book prices always follow the list, even if you’ve typed another price.",
+            de "Gebundene Buchpreise folgen immer der Liste, auch wenn Sie einen anderen Preis eingetragen haben.";
         take_prices: en "Use the list’s prices instead", de "Stattdessen die Listenpreise übernehmen";
         price_question:
             en "Which column contains the price your customers pay?",

@@ -502,7 +502,7 @@ translation! {
             "Online",
             "By card or digital wallet, on Stripe’s payment page. Orders that aren’t paid within an hour are canceled.",
         );
-        on_receipt: ("At pickup or on delivery", "Cash or card when the customer gets the books.");
+        on_receipt: ("At pickup or on delivery", "Cash or card when the customer gets the books. For a delivery, you or your carrier must collect the money.");
         invoice: ("By invoice", "The customer gets the books first and pays later by check or bank transfer.");
         collection: "Pickup";
         delivery: "Shipping";

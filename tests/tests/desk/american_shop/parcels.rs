@@ -39,9 +39,9 @@ async fn the_file_has_a_row_for_each_parcel_and_no_formula() {
     let rows: Vec<&str> = file.has_status(200).text.lines().skip(1).collect();
     let expected = [
         format!(
-            "{gift},\"'=HYPERLINK(1)\",,1 Elm St,Apt 4,Boston,MA,02134,United States,US,{BUYER},16085550100,Priority,2,40.00,USD,yes"
+            "{gift},\"'=HYPERLINK(1)\",,1 Elm St,Apt 4,Boston,MA,02134,United States,US,{BUYER},16085550100,Priority,2,40.00,USD,yes,"
         ),
-        format!("{own},Ann Lee,,1 Elm St,,Portland,OR,97201,United States,US,{BUYER},,Media Mail,1,20.00,USD,"),
+        format!("{own},Ann Lee,,1 Elm St,,Portland,OR,97201,United States,US,{BUYER},,Media Mail,1,20.00,USD,,"),
     ];
     assert_eq!(rows, expected);
     service.desk.opens(&format!("{PAGE}.csv?orders={own},{collected}")).await.has_status(409);

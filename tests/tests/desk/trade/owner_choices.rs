@@ -75,3 +75,13 @@ async fn a_country_proposes_its_tax_rates_without_saving_them() {
         |name: &str| tests::between(tests::between(&page.text, &format!("name=\"{name}\""), ">"), "value=\"", "\"");
     assert_eq!(["vat.shown", "vat.0.rate", "vat.1.rate"].map(value), ["", "7", "19"]);
 }
+
+#[tokio::test]
+async fn a_parcel_that_is_paid_on_delivery_says_what_to_collect() {
+    let settings = [("delivery_payments", "on-receipt")];
+    let service = Service::start_with_settings(small_shop(), tests::counter::STOCK, &settings).await;
+    let customer = json!({"name": "Ann", "email": "ann@example.org", "address": address("10115", "DE")});
+    let order = PlacedOrder::place_for(&service, &[(1, 1)], Some(customer)).await;
+    service.desk.opens(&order.desk).await.has_text(&["The customer pays €27.90 on delivery"]);
+    service.desk.opens(&format!("{}/label", order.desk)).await.has_text(&["Cash on delivery: €27.90"]);
+}

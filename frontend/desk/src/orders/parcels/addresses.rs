@@ -15,10 +15,10 @@ use domain::money::currency_code;
 use domain::{Problem, ProblemKind};
 use futures::stream;
 use shop::order_reader::listing::ListedOrder;
-use shop::orders::packing::copies_to_pack;
+use shop::orders::packing::{cents_on_delivery, copies_to_pack};
 use text::{Language, countries};
 
-const COLUMNS: [&str; 17] = [
+const COLUMNS: [&str; 18] = [
     "Order ID",
     "Full Name",
     "Company",
@@ -36,6 +36,7 @@ const COLUMNS: [&str; 17] = [
     "Value",
     "Currency",
     "Gift",
+    "Cash on Delivery",
 ];
 
 pub(crate) async fn download(Seller(desk): Seller) -> PageResult {
@@ -76,6 +77,7 @@ fn row(ListedOrder { order, customer }: &ListedOrder, currency: &str) -> Option<
         &decimal(signed(goods_cents(&order.ordered().lines)), currency),
         currency_code(currency).unwrap_or(currency),
         csv::flag(customer.orders_gift()),
+        &cents_on_delivery(order).map_or_default(|cents| decimal(signed(cents), currency)),
     ];
     Some(Dialect::Comma.row(cells))
 }

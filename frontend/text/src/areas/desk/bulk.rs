@@ -63,6 +63,10 @@ texts! {
         back: en "Back to the orders", de "Zurück zu den Bestellungen";
         slip: en "Packing slip", de "Lieferschein";
         label: en "Address label", de "Adressetikett";
+        cash_on_delivery(amount): en "Cash on delivery: {amount}", de "Nachnahme: {amount}";
+        collect_on_delivery(amount):
+            en "The customer pays {amount} on delivery. Collect it at the door, or book cash on delivery with your carrier.",
+            de "Bezahlt wird bei Lieferung: {amount}. Kassieren Sie den Betrag an der Tür, oder versenden Sie per Nachnahme.";
         label_hint:
             en "Labels are 100 × 150 mm. Print them at 100% scale, with no margins.",
             de "Ein Etikett misst 100 × 150 mm. Drucken Sie ohne Ränder und in Originalgröße.";

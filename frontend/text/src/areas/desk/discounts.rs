@@ -210,6 +210,9 @@ texts! {
             en "These books have fixed prices. Enter a percentage, and choose a reason that allows it. An administrator can change the limits in the settings.",
             de "Diese Bücher sind preisgebunden. Geben Sie Prozent ein, und wählen Sie einen Grund, der den Nachlass erlaubt. Die Grenzen kann ein Administrator in den Einstellungen ändern.";
         capped_reason(reason, percent): en "{reason} (new books: up to {percent}%)", de "{reason} (neue Bücher: höchstens {percent} %)";
+        cut_to_cap(percent):
+            en "Books with a fixed price get only {percent}% off for this reason.",
+            de "Auf preisgebundene Bücher gibt es aus diesem Grund nur {percent} % Rabatt.";
         needs_administrator(percent):
             en "Only an administrator can give more than {percent}% off.",
             de "Mehr als {percent} % Rabatt kann nur ein Administrator gewähren.";

@@ -14,8 +14,8 @@ texts! {
                 "Mit Karte oder Wallet auf der Zahlungsseite von Stripe. Bestellungen, die nach einer Stunde nicht bezahlt sind, werden storniert.",
             );
         on_receipt:
-            en ("On collection or delivery", "Cash or card when the customer gets the books."),
-            de ("Bei Abholung oder Lieferung", "Bar oder mit Karte, wenn der Kunde die Bücher erhält.");
+            en ("On collection or delivery", "Cash or card when the customer gets the books. For a delivery, you or your carrier must collect the money."),
+            de ("Bei Abholung oder Lieferung", "Bar oder mit Karte, wenn der Kunde die Bücher erhält. Bei einer Lieferung kassieren Sie selbst oder per Nachnahme.");
         invoice:
             en ("By invoice", "The customer gets the books first and pays by bank transfer afterwards."),
             de ("Auf Rechnung", "Der Kunde erhält erst die Bücher und überweist dann.");
