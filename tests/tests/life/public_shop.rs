@@ -14,7 +14,7 @@ use std::time::Instant;
 use tests::commands::beside;
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::special_orders::{ORDERABLE_STOCK, waits_for};
-use tests::{Answer, Cluster, ShopCertificate, assert_has};
+use tests::{Answer, Cluster, ShopCertificate, assert_has, assert_lacks};
 use tokio::net::TcpStream;
 
 #[tokio::test]
@@ -27,7 +27,7 @@ async fn a_stored_address_is_in_links_and_keeps_strangers_out() {
     bookend.variables.push(("SHOP_URL", "https://old.example".into()));
     assert_has(&bookend.run("up", 0).await, &["https://old.example/desk/welcome?code="]);
     for path in ["/metrics", "/buy?id=1"] {
-        until_status(200, async || shop.get("frontend", path).await).await;
+        until_status(401, async || shop.get("frontend", path).await).await;
     }
 
     bookend.variables.clear();
@@ -46,10 +46,10 @@ async fn a_stored_address_is_in_links_and_keeps_strangers_out() {
     shop.get("frontend", "/buy?id=1").await.has_status(401);
     service.submits("/desk/settings", &[("open_purchases", "everyone")]).await;
     until_status(200, async || shop.get("frontend", "/buy?id=1").await).await;
-    // A frontend that can't read the settings stays on the safe side.
+    // A frontend that can't read the settings remembers this choice, so the purchase fails only for lack of replicas.
     bookend.run("down", 0).await;
     shop.restart("frontend").await;
-    shop.get("frontend", "/buy?id=1").await.has_status(401);
+    assert_lacks(&shop.get("frontend", "/buy?id=1").await.has_status(503).text, &["settings"]);
 }
 
 #[tokio::test]

@@ -337,7 +337,7 @@ mod tests {
         not-home moving half done-unseen price-jump several-offers count-outdated not-noted sold-out not-enough other-basket
         held-elsewhere stranded ask-alone no-order-replica no-catalog-replica no-delivery payment-not-offered code-refused gift-card-refused no-such-gift-card
         balances-unavailable
-        no-such-order
+        no-such-order link-replaced
         no-such-customer no-such-document no-such-step order-changed not-paid order-out-of-reach decided-elsewhere not-kept
         mail-refused mail-not-sent no-carts no-cart-replica carts-out-of-reach cart-unsure not-in-the-cart too-much
         cart-empty cart-changed checkout-unsure no-such-list no-such-book read-only wrong-list-token list-in-doubt

@@ -130,7 +130,17 @@ fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespa
     });
     assert!(shop.home(2).join("lingers").exists() && shop.read(2, "crontab").is_empty());
     assert!(shop.read(3, "crontab").starts_with(OWN_CRONTAB));
-    shop.sells("frontendB");
+    // The address makes the shop public, so a purchase without a customer needs a token.
+    let token = fs::read_to_string(shop.data(1).join("operator.token")).expect("a token");
+    let sells = || {
+        shop.get("frontendB", "/buy?id=1", None).has_status(401);
+        shop.machines.run(2, async || {
+            let customer = tests::Customer::from_address(shop.url("frontendB"));
+            let request = customer.request(reqwest::Method::GET, "/buy?id=1").bearer_auth(token.trim());
+            customer.send(request).await.has_status(200);
+        });
+    };
+    sells();
 
     // The files with the process ids stay, and machine 2 gets its address late.
     for machine in 1..=3 {
@@ -148,7 +158,7 @@ fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespa
         assert!(boot.wait().expect("it ends").success());
     }
     shop.wait_for_success(&["status"]);
-    shop.sells("frontendB");
+    sells();
     shop.has_orders("orderA", 2);
     for pid_file in [shop.data(1).join("run/frontend.pid"), shop.directory(2).join("data/run/frontendB.pid")] {
         let pid = fs::read_to_string(pid_file).expect("a process id");

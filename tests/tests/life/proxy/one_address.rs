@@ -100,7 +100,9 @@ impl Shop {
     fn bookend(&self, machine: u8, arguments: &[&str]) -> String {
         let home = self.path(machine, "");
         let mut command = self.machines.command(machine, bookend().path());
-        command.current_dir(&home).env("HOME", &home).env("SHOP_URL", self.url());
+        command.current_dir(&home).env("HOME", &home);
+        // Only the proxies get the address, because a public shop would refuse the customer's anonymous purchases.
+        command.envs((arguments[0] == "proxy").then(|| ("SHOP_URL", self.url())));
         command.env("ENV_CFG", "env.cfg").env("DATA_DIR", "data").args(arguments);
         if arguments[0] != "catalog" {
             command.arg("--here");

@@ -44,6 +44,7 @@ async fn the_currency_of_the_desk_survives_a_restart_and_is_fixed_by_an_invoice(
 
     let service = Service { desk: at_desk(&service.shop, "Ann").await, ..service };
     service.shows(SHOP, "doesn’t convert anything").await;
+    service.submits(SETTINGS, &[("vat", "US 6.25")]).await;
     trial.advance(&service, "packed").await;
     service.shows(SHOP, "has already issued an invoice").await;
     service.posts(SETTINGS, &[("currency", "CAD"), ("name", "Other")]).await.has_status(422);
