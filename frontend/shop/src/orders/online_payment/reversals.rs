@@ -34,6 +34,10 @@ const POLL_INTERVAL: Duration = Duration::from_secs(2);
 impl OnlinePayments {
     /// Looks for new refunds and disputes as long as the frontend runs.
     pub(crate) async fn watch_reversals(self: Arc<Self>) {
+        // The cart replicas, which have the settings, may start after this frontend.
+        while self.settings.loaded().await.is_err() {
+            serve::idle::pause(POLL_INTERVAL).await;
+        }
         let mut since_ms = clock::now_ms().saturating_sub(FIRST_PERIOD_MS);
         let mut retry_ms = MIN_RETRY_MS;
         let mut last_success = Instant::now();
