@@ -122,11 +122,19 @@ impl Taxes {
 
     /// The tax of an article; `None` if the shop has no rate for it.
     pub fn tax(&self, item: ItemId) -> Option<Tax> {
-        let class = self.class(item);
-        let fallbacks: &[TaxClass] = if class.is_books() { &[] } else { &[TaxClass::STANDARD, TaxClass::BOOKS] };
-        let by_class = || std::iter::once(&class).chain(fallbacks).find_map(|class| self.rates.get(class)).copied();
         let corrected = self.corrected_rates.iter().find(|(other, _)| *other == item).map(|(_, rate)| Tax::from(*rate));
-        self.exemption.map(Tax::from).or(corrected).or_else(by_class)
+        self.exemption.map(Tax::from).or(corrected).or_else(|| self.class_tax(&self.class(item)))
+    }
+
+    fn class_tax(&self, class: &TaxClass) -> Option<Tax> {
+        let fallbacks: &[TaxClass] = if class.is_books() { &[] } else { &[TaxClass::STANDARD, TaxClass::BOOKS] };
+        std::iter::once(class).chain(fallbacks).find_map(|class| self.rates.get(class)).copied()
+    }
+
+    /// Whether the prices include tax, and this class has only the rate of another one so far. Pages don't show such a guess.
+    pub fn is_guess(&self, class: &TaxClass) -> bool {
+        let is_taxed = self.exemption.is_none() && self.class_tax(class).is_some_and(|tax| tax.exemption.is_none());
+        is_taxed && !self.is_added && !self.rates.contains_key(class)
     }
 
     /// The smallest amount that can be paid, in cents.
@@ -136,6 +144,12 @@ impl Taxes {
 }
 
 impl Order {
+    /// Whether the tax of an article is [a guess](Taxes::is_guess) that no invoice has stated.
+    pub fn is_tax_guessed(&self, item: ItemId) -> bool {
+        let taxes = self.taxes();
+        self.invoice().is_none() && taxes.is_guess(&taxes.class(item))
+    }
+
     /// How it is taxed: as on its latest invoice, or else by its latest assessment and exemption, or else as it was sold.
     pub fn taxes(&self) -> Taxes {
         if let Some(invoice) = self.invoice() {

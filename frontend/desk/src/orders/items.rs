@@ -38,7 +38,8 @@ impl ItemRow {
             (aside > 0).then(|| texts.desk_waiting().copies_aside(aside)),
         ];
         let facts: Vec<String> = facts.into_iter().flatten().filter(|fact| !fact.is_empty()).collect();
-        let tax = order.taxes().tax(line.item).map(|tax| words.percent(texts.percent(tax.rate)));
+        let tax = order.taxes().tax(line.item).filter(|_| !order.is_tax_guessed(line.item));
+        let tax = tax.map(|tax| words.percent(texts.percent(tax.rate)));
         Self { line, cover: book.map(cover_href), facts: facts.join(" · "), tax: tax.unwrap_or_default() }
     }
 }

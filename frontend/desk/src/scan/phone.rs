@@ -22,7 +22,7 @@ use session::Seen;
 use settings::{Recipient, RecipientError, ShopSettings, payment_method};
 use shop::buying::checkout::PurchaseError;
 use shop::common::derived_key;
-use shop::orders::totals::Totals;
+use shop::orders::totals::{Totals, TotalsRow};
 use std::sync::Arc;
 use text::Language;
 use web::customer_form::{ContactHints, CustomerForm, EmailRule};
@@ -360,12 +360,15 @@ impl<'a> PhoneOrder<'a> {
         let shipment = self.rate_choice(quoted).map(|choice| choice.shipment()).transpose();
         let shipment = shipment.map_err(|_| texts.desk_scan().no_rate())?;
         let taxes = self.settings.pricing.taxes(self.destination().as_ref(), self.settings.today(), currency);
-        let amounts = pricing::amounts(Taxes { exemption: self.exemption(), ..taxes }, shipment.as_ref(), quoted);
+        let taxes = Taxes { exemption: self.exemption(), ..taxes };
+        let amounts = pricing::amounts(taxes.clone(), shipment.as_ref(), quoted);
         let delivery = shipment.map(|shipment| texts.delivery_name(Some(&shipment.rate.name)));
-        let mut totals = Totals::new(texts, currency, &amounts, delivery);
+        let mut totals = Totals::new(texts, currency, &amounts, delivery).without_guessed_tax(&taxes, quoted);
         if let Ok(Some(discount)) = self.discount() {
             totals.note_discount(texts, currency, &discount.name, discount_cents(quoted.iter().map(|one| &one.line)));
         }
+        let cut = self.discount_form().exceeded_cap(&self.settings).map(|cap| texts.desk_discounts().cut_to_cap(cap));
+        totals.tax_notes.extend(cut.map(|label| TotalsRow { label, amount: String::new() }));
         Ok((amounts.total_cents(), totals))
     }
 

@@ -24,10 +24,24 @@ pub(super) struct DiscountForm<'a> {
 }
 
 impl DiscountForm<'_> {
+    fn typed(&self) -> &str {
+        self.discount.trim().trim_start_matches('-')
+    }
+
+    fn chosen_reason(self) -> Option<DiscountReason> {
+        DiscountReason::ALL.into_iter().find(|reason| reason.as_str() == self.reason)
+    }
+
+    /// Returns the cap of the chosen reason if the typed percentage is above it.
+    pub(super) fn exceeded_cap(self, settings: &ShopSettings) -> Option<u8> {
+        let typed = parse_percent(self.typed(), 100)?;
+        settings.reason_cap(self.chosen_reason()?).0.filter(|cap| typed > *cap)
+    }
+
     /// Returns the discount; `None` if none is typed.
     pub(super) fn read(self, texts: Texts, currency: &str, settings: &ShopSettings) -> Result<Option<Discount>, Error> {
         let words = texts.desk_discounts();
-        let text = self.discount.trim().trim_start_matches('-');
+        let text = self.typed();
         let benefit = if text.is_empty() {
             return Ok(None);
         } else if text.ends_with('%') {
@@ -38,8 +52,7 @@ impl DiscountForm<'_> {
             parse_price(texts, currency, text).ok().filter(|amount| !amount.is_zero()).map(Benefit::Amount)
         };
         let benefit = benefit.ok_or_else(|| Error::in_field(DISCOUNT, words.invalid_discount()))?;
-        let reason = DiscountReason::ALL.into_iter().find(|reason| reason.as_str() == self.reason);
-        let reason = reason.ok_or_else(|| Error::in_field(REASON, words.choose_reason()))?;
+        let reason = self.chosen_reason().ok_or_else(|| Error::in_field(REASON, words.choose_reason()))?;
         let rules = DiscountRules { cap: settings.reason_cap(reason), ..settings.discount_rules(currency) };
         Ok(Some(Discount::by_staff(reason, benefit, rules)))
     }
@@ -52,12 +65,9 @@ impl DiscountForm<'_> {
         };
         let reasons = DiscountReason::ALL.map(|reason| Choice::new(reason.as_str(), label(reason)));
         let reasons = std::iter::once(Choice::new("", "–")).chain(reasons).collect();
-        let chosen = DiscountReason::ALL.into_iter().find(|reason| reason.as_str() == self.reason);
-        let typed = parse_percent(self.discount.trim().trim_start_matches('-'), 100);
-        let exceeded_cap = chosen.and_then(|reason| settings.reason_cap(reason).0).filter(|cap| typed > Some(*cap));
         let discount = Field {
             value: self.discount.into(),
-            hint: exceeded_cap.map_or_else(|| words.staff_discount_hint().into(), |cap| words.cut_to_cap(cap)),
+            hint: words.staff_discount_hint().into(),
             is_optional: true,
             max: 20,
             ..Field::new(DISCOUNT, words.staff_discount())

@@ -3,7 +3,8 @@
 use domain::billing::{Amounts, RateAmounts};
 use domain::discount::DiscountName;
 use domain::order::Order;
-use domain::tax::TaxRate;
+use domain::tax::{TaxRate, Taxes};
+use pricing::QuoteLine;
 use text::Texts;
 
 /// A label with its amount.
@@ -48,7 +49,7 @@ impl Totals {
     pub fn from_order(texts: Texts, currency: &str, order: &Order) -> Self {
         let delivery = order.is_delivery().then(|| texts.delivery_name(order.rate_name()));
         let mut totals = Self::new(texts, currency, &order.ordered_amounts(), delivery);
-        if has_guessed_tax(order) {
+        if order.lines.iter().any(|line| order.is_tax_guessed(line.item)) {
             totals.tax_notes.clear();
         }
         if let Some(discount) = order.discount() {
@@ -61,6 +62,15 @@ impl Totals {
             });
         }
         totals
+    }
+
+    /// Leaves out the included tax if that of any line is only a guess.
+    #[must_use]
+    pub fn without_guessed_tax(mut self, taxes: &Taxes, lines: &[QuoteLine]) -> Self {
+        if lines.iter().any(|line| taxes.is_guess(&line.class)) {
+            self.tax_notes.clear();
+        }
+        self
     }
 
     /// Says what a discount has taken off the prices above.
@@ -77,15 +87,6 @@ impl Totals {
         let rows = self.parts.iter().chain([&self.total]).chain(&self.tax_notes);
         rows.map(|row| format!("{}\t{}", row.label, row.amount))
     }
-}
-
-/// Whether the prices include tax, and an article has only the rate of another class so far.
-fn has_guessed_tax(order: &Order) -> bool {
-    let taxes = order.taxes();
-    let is_guessed = |item| {
-        !taxes.rates.contains_key(&taxes.class(item)) && taxes.tax(item).is_some_and(|tax| tax.exemption.is_none())
-    };
-    !taxes.is_added && order.invoice().is_none() && order.lines.iter().any(|line| is_guessed(line.item))
 }
 
 /// Names the amount that a rate applies to only if there are several rates.

@@ -44,8 +44,8 @@ texts! {
             en "Thank you. We’ll send our newsletter to {address}. To unsubscribe, use the link in any newsletter, or just tell us.",
             de "Vielen Dank. Wir senden unseren Newsletter an {address}. Abmelden können Sie sich über den Link in jeder Ausgabe oder mit einer kurzen Nachricht an uns.";
         expired:
-            en "This link has expired or is incomplete. Enter your address to get a new one.",
-            de "Dieser Link ist abgelaufen oder unvollständig. Geben Sie Ihre Adresse ein, um einen neuen zu erhalten.";
+            en "This link has expired, has already been used or is incomplete. Enter your address to get a new one.",
+            de "Dieser Link ist abgelaufen, wurde schon verwendet oder ist unvollständig. Geben Sie Ihre Adresse ein, um einen neuen zu erhalten.";
 
         explanation:
             en "Bookend collects addresses, but sends no newsletters. Download the list, and import it into a service such as Mailchimp or Buttondown.",

@@ -203,6 +203,9 @@ async fn each_reason_has_its_own_cap() {
         tests::hidden(&service.posts("/desk/scan/phone", &form).await.text, "amount").unwrap_or_default()
     };
     assert_eq!([total("library").await, total("school").await, total("staff").await], ["2160", "2040", "1320"]);
+    let form = [("list", &*list), ("discount", "45%"), ("discount_reason", "library"), ("update", "1")];
+    let page = service.posts("/desk/scan/phone", &form).await;
+    page.has_text(&["(Library) €2.40 Books with a fixed price get only 10% off for this reason."]);
     service.submits("/desk/settings", &[("cap_library", "5"), ("cap_teacher", "20")]).await;
     assert_eq!([total("library").await, total("teacher").await], ["2280", "1920"]);
 }

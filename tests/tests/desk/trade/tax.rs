@@ -198,7 +198,11 @@ async fn an_invoice_waits_until_its_goods_have_a_rate() {
     assert!(!checklist().await.contains("Done: Delivery and tax"));
     let lamp = PlacedOrder::place(&service, &[(2, 1)], None).await;
     pack_without_invoice(&service, &lamp, "“Other goods” (Germany)").await;
-    tests::assert_lacks(&service.shop.customer().opens(&lamp.link).await.text, &["Includes"]);
+    for path in [&lamp.link, "/checkout?book=2"] {
+        tests::assert_lacks(&service.shop.customer().opens(path).await.text, &["Includes"]);
+    }
+    service.shop.customer().opens("/checkout?book=1").await.has_text(&["Includes 7%"]);
+    tests::assert_lacks(&plain_text(&service.desk.opens(&lamp.desk).await.text), &["7%"]);
     let export = PlacedOrder::place(&service, &[(2, 1)], Some(address("8001", "CH"))).await;
     assert_has(&export.pack_and_read_invoice(&service).await.to_lowercase(), &["tax-free export"]);
 

@@ -108,7 +108,8 @@ impl Summary {
             let total = TotalsRow { label, amount: texts.signed_money(amounts.net(), currency) };
             return Self { parts, total, two_orders, goods_cents: Some(goods_cents), ..Self::unknown(texts, caveat) };
         }
-        let totals = Totals::new(texts, currency, &amounts, None);
+        let taxes = settings.pricing.taxes(destination, settings.today(), currency);
+        let totals = Totals::new(texts, currency, &amounts, None).without_guessed_tax(&taxes, lines);
         // Only a warning, because a few codes cross a border.
         let has_doubtful_state = destination.is_some_and(|place| settings.pricing.zip_rates.is_in_other_state(place));
         // The first part is the price of the goods.
