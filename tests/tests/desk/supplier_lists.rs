@@ -129,8 +129,8 @@ async fn a_typed_price_stays_unless_the_law_fixes_it() {
     upload(&service, &LIST, &list(10), "Imported").await;
     type_price("k").await;
     let (_, page) = upload(&service, &LIST, &list(11), "Imported").await;
-    customers_read(&service, 3, &["€11.00"]).await;
-    service.shop.customer().opens("/books/2").await.has_text(&["€8.99", "Expected by"]);
+    customers_read(&service, 3, &["€11.00", "Expected by"]).await;
+    customers_read(&service, 2, &["€8.99", "Expected by"]).await;
     page.has_text(&["“Comma” keeps your price of 8.99. The list says 11.00."]);
 
     let (path, page) = upload(&service, &LIST[..1], &list(11), "Checked").await;

@@ -3,7 +3,6 @@
 use crate::installation::Installation;
 use reqwest::Method;
 use serde_json::{Value, json};
-use std::time::Duration;
 use tests::gift_cards::send_order;
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::{Answer, Bought, Cluster, assert_has, assert_lacks_wording, seed, wait_until};
@@ -85,13 +84,11 @@ async fn an_order_replica_is_stopped_only_when_the_other_has_its_orders() {
     let request = || customer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", "first").json(&body);
     let order = until_status(201, async || customer.send(request()).await).await.string("/uuid");
 
-    let start_the_other = async {
-        // Long enough for a command that doesn't wait to stop orderB.
-        tokio::time::sleep(Duration::from_secs(3)).await;
-        bookend.run("up orderA", 0).await;
-    };
-    let (output, ()) = tokio::join!(bookend.run("down orderB", 0), start_the_other);
-    assert_has(&output, &["waiting for its latest orders to reach orderA", "stopped"]);
+    let down = bookend.run_until("down orderB", "waiting for its latest orders to reach orderA").await;
+    bookend.run("up orderA", 0).await;
+    let output = down.wait_with_output().await.expect("it ends");
+    assert!(output.status.success(), "{output:?}");
+    assert_has(&String::from_utf8_lossy(&output.stdout), &["stopped"]);
     customer.wait_for_text(&format!("/orders/{order}"), &["Ann Lee"]).await;
 }
 

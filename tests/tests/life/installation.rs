@@ -55,13 +55,18 @@ impl<'a> Installation<'a> {
         output_text(&output)
     }
 
-    /// Kills a command when it has printed these words.
-    pub(super) async fn kill_at(&self, arguments: &str, words: &str) {
+    /// Starts a command, and returns it when it has printed these words.
+    pub(super) async fn run_until(&self, arguments: &str, words: &str) -> tokio::process::Child {
         let mut child =
             tokio::process::Command::from(self.command(arguments)).stdout(Stdio::piped()).spawn().expect("it runs");
-        let mut lines = BufReader::new(child.stdout.take().expect("a pipe")).lines();
+        let mut lines = BufReader::new(child.stdout.as_mut().expect("a pipe")).lines();
         while !lines.next_line().await.expect("text").expect(words).contains(words) {}
-        child.kill().await.expect("it ends");
+        child
+    }
+
+    /// Kills a command when it has printed these words.
+    pub(super) async fn kill_at(&self, arguments: &str, words: &str) {
+        self.run_until(arguments, words).await.kill().await.expect("it ends");
     }
 }
 
