@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub enum Conflict<'a> {
     /// This event collides with an earlier one.
     Event(&'a Event),
-    /// The order's key has also bought this basket, which nobody will get.
+    /// The order's key has also bought this basket, which the shop won't deliver.
     OtherBasket(&'a Sale),
     /// A program without a session has sent the order's key twice, perhaps for two customers.
     OtherCustomer,

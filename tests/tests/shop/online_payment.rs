@@ -89,7 +89,7 @@ async fn refunds_and_disputes_of_orders_that_have_left_reach_today() {
     shop.stripe.refund_in_dashboard(refunded_payment, 1070).expect("a refund");
     assert!(shop.stripe.dispute(disputed_payment, "needs_response") && shop.stripe.dispute(erased_payment, "lost"));
 
-    // Nobody opens these orders.
+    // Staff never open these orders.
     clock.set(7 * 3600);
     let desk = at_desk(&service.shop, "Ann").await;
     desk.wait_for_text("/desk/today", &["Online payments to settle (3) 3 need your attention"]).await;
