@@ -21,6 +21,8 @@ fn now_ms() -> u64 {
 }
 
 /// A row whose time is after all that the test does, and so after the books were entered.
+///
+/// To import a sale twice, keep its row. A second call may fall into the next minute, which makes it another sale.
 fn row(receipt: &str, code: &str, copies: i64) -> String {
     square_row(now_ms() + 300_000, receipt, code, copies)
 }
@@ -82,7 +84,8 @@ async fn a_reserved_copy_that_was_sold_makes_its_order_wait() {
     let service = open(small_shop()).await;
     let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
     let order = PlacedOrder::place(&service, &[(2, 1)], None).await;
-    let page = import(desk, &row("R1", KIM, 1)).await;
+    let sale = row("R1", KIM, 1);
+    let page = import(desk, &sale).await;
     let page = Question::about(&page, "R1").answer(desk, "No, it’s another sale").await;
     let question = Question::about(&page, "R1");
     assert!(question.text.contains(&format!("Reserved for {} (Ann Lee)", order.short_number())), "{question:?}");
@@ -93,7 +96,7 @@ async fn a_reserved_copy_that_was_sold_makes_its_order_wait() {
     // The next delivery is the order's: neither the old page nor the old file takes it, and the correction was no count.
     api.post_with_key("/deliveries", "note-1", &json!([{"isbn": KIM, "quantity": 1}])).await.has_status(200);
     question.answer(desk, "The reserved copy is gone").await.has_text(&["already been answered"]);
-    assert_eq!(figures(&import(desk, &row("R1", KIM, 1)).await), "New sales 0 Already imported 1");
+    assert_eq!(figures(&import(desk, &sale).await), "New sales 0 Already imported 1");
     assert_stock(&api, [(5, 0), (0, 1), (1, 0)]).await;
 }
 
