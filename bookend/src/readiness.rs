@@ -9,7 +9,6 @@ use serde_json::Value;
 use serve::Caller;
 use serve::health::Ready;
 use std::fs;
-use std::sync::PoisonError;
 use std::time::{Duration, Instant};
 use wire::readiness::JournalDetail;
 
@@ -51,7 +50,7 @@ impl Shop {
 
     /// A command asks each replica several times, but waits the whole timeout only once.
     async fn request_state(&self, member: &Member) -> reqwest::Result<reqwest::Response> {
-        let silent = || self.silent.lock().unwrap_or_else(PoisonError::into_inner);
+        let silent = || self.silent.lock();
         let was_silent = silent().remove(&member.name);
         let timeout = if was_silent { RETRY_TIMEOUT } else { timeouts::REQUEST };
         let answer = self.http.get(format!("{}/readyz", member.url())).timeout(timeout).send().await;

@@ -6,13 +6,14 @@ use cluster::{Host, Member, Paths, ReplicaName, Roster, Tier};
 use domain::timeouts;
 use futures::future::join_all;
 use launch::{ALONE, Program, RunDir, RunLock, SUPERVISE};
+use parking_lot::Mutex;
 use serve::command_line::{Fatal, ShopArgs};
 use std::collections::BTreeSet;
 use std::fs::{self, OpenOptions};
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 /// The variable that sends a frontend's payments to a simulation of Stripe.
 const STRIPE_API_URL: &str = "STRIPE_API_URL";

@@ -5,9 +5,10 @@
 
 use domain::{ItemId, ItemState};
 use journal::ActorId;
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex};
 use stock::Book;
 use tokio::sync::Notify;
 
@@ -68,7 +69,7 @@ impl<T> Pending<T> {
         if books.peek().is_none() {
             return;
         }
-        let mut news = self.news.lock().expect("nothing panics while it holds the lock");
+        let mut news = self.news.lock();
         for (item, what) in books {
             if news.len() < MAX_PENDING || news.contains_key(&item) {
                 news.insert(item, what);
@@ -94,7 +95,7 @@ impl<T> Follower<T> {
 
     /// Takes up to `most` pending books.
     pub(crate) fn take(&self, most: usize) -> BTreeMap<ItemId, T> {
-        let mut news = self.0.news.lock().expect("nothing panics while it holds the lock");
+        let mut news = self.0.news.lock();
         let rest = news.keys().nth(most).copied().map_or_default(|id| news.split_off(&id));
         std::mem::replace(&mut *news, rest)
     }

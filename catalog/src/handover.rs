@@ -23,9 +23,10 @@ use domain::timeouts::Patience;
 use domain::{Problem, ProblemKind};
 use futures::future::join_all;
 use journal::ActorId;
+use parking_lot::Mutex;
 use serve::{CallError, Readiness};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use stock::command::Command;
 use tokio::time::sleep;
@@ -55,12 +56,12 @@ impl Handovers {
 
     /// Records that all catalogs are about to stop.
     pub(crate) fn announce_closing(&self) {
-        *self.closing.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        *self.closing.lock() = Some(Instant::now());
     }
 
     /// Whether this catalog can take part in a handover, on either side. A retirement has fixed where some journals end.
     fn is_available(&self) -> bool {
-        let closing = *self.closing.lock().unwrap_or_else(PoisonError::into_inner);
+        let closing = *self.closing.lock();
         self.readiness.is_ready()
             && closing.is_none_or(|since| since.elapsed() > CLOSING_TIME)
             && !self.retirements.are_under_way()

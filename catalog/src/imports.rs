@@ -48,11 +48,12 @@ use crate::peers::Peers;
 use domain::message::ImportError;
 use domain::{OperatorName, Problem, ProblemKind};
 use job::Job;
+use parking_lot::{Mutex, MutexGuard};
 use serve::task::essential;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::runtime::Handle;
 use tokio::task::spawn_blocking;
@@ -127,7 +128,7 @@ impl Imports {
     }
 
     fn line(&self) -> MutexGuard<'_, Line> {
-        self.inner.line.lock().unwrap_or_else(PoisonError::into_inner)
+        self.inner.line.lock()
     }
 
     /// Starts an upload, whose parts follow.
@@ -139,7 +140,7 @@ impl Imports {
         fs::create_dir_all(&self.inner.directory).map_err(|error| job::no_room(&error))?;
         let id = Uuid::new_v4();
         let path = self.path_of(id);
-        let mut jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut jobs = self.inner.jobs.lock();
         if jobs.values().filter(|job| !job.is_over()).count() >= MAX_ACTIVE {
             return Err(Problem::from_message(429, ProblemKind::TooManyImports, ImportError::Busy));
         }
@@ -273,14 +274,14 @@ impl Imports {
 
     /// All remembered imports, the latest first.
     pub(crate) fn all(&self) -> Vec<Status> {
-        let jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
+        let jobs = self.inner.jobs.lock();
         let mut all: Vec<Status> = jobs.values().map(|job| job.status()).collect();
         all.sort_by_key(|status| std::cmp::Reverse(status.began_ms));
         all
     }
 
     fn job(&self, id: Uuid) -> Result<Arc<Job>, Problem> {
-        let jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
+        let jobs = self.inner.jobs.lock();
         let gone = "This catalog has no record of that import. Either the catalog has been restarted, or the import finished long ago.";
         jobs.get(&id).cloned().ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchImport, gone))
     }

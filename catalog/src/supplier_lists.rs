@@ -1,8 +1,9 @@
 //! Keeps each [`SupplierList`] as a file. Backups omit them: a restore leaves [`SupplierList::lost`] in their place.
 
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::{fs, io};
 use wire::supplier_list::SupplierList;
 
@@ -30,7 +31,7 @@ impl SupplierLists {
 
     /// The version of each list, by its key.
     pub fn versions(&self) -> BTreeMap<String, u64> {
-        self.versions.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.versions.lock().clone()
     }
 
     pub(crate) async fn read(&self, key: &str) -> io::Result<Vec<u8>> {
@@ -43,7 +44,7 @@ impl SupplierLists {
             let at_ms = list.version_ms();
             fs::create_dir_all(&directory)?;
             cluster::replace_file(&directory.join(&key), &list.into_bytes(), 0o644)?;
-            versions.lock().unwrap_or_else(PoisonError::into_inner).insert(key, at_ms);
+            versions.lock().insert(key, at_ms);
             Ok(())
         })
         .await?

@@ -239,6 +239,7 @@ mod tests {
     use cluster::Secrets;
     use domain::sale::Basket;
     use domain::{Buyer, ItemId, Quantity};
+    use std::assert_matches;
     use std::net::TcpListener;
     use std::time::Duration;
 
@@ -264,7 +265,7 @@ mod tests {
         let purchase = Purchase::new(OrderId(uuid::Uuid::from_u128(1)), Buyer::default(), basket);
         let deadline = Instant::now() + Duration::from_millis(2500);
         let sold = expiry::with_deadline(deadline, catalogs.sell(&purchase, Pace::Quick)).await;
-        assert!(matches!(sold, Err(Refused::Unsure { .. })), "{sold:?}");
+        assert_matches!(sold, Err(Refused::Unsure { .. }));
         assert!(Instant::now() >= deadline, "a busy catalog gets its time");
     }
 }

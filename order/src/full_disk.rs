@@ -3,8 +3,9 @@
 //! Only a write shows whether there is room again, so one purchase is accepted now and then. If its order can't be stored here,
 //! another replica stores it. A nearly full disk takes one order but not the next, so several have to succeed in a row.
 
+use parking_lot::Mutex;
 use replica::WriteError;
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// Time between two purchases that are accepted while the disk counts as full.
@@ -27,7 +28,7 @@ struct Full {
 impl FullDisk {
     /// Whether a purchase that starts `now` is refused.
     pub(crate) fn refuses(&self, now: Instant) -> bool {
-        let mut full = self.full();
+        let mut full = self.0.lock();
         let Some(full) = full.as_mut() else { return false };
         let is_due = now.duration_since(full.tried) >= PAUSE;
         if is_due {
@@ -38,7 +39,7 @@ impl FullDisk {
 
     /// Handles the result of a write.
     pub(crate) fn note<T>(&self, written: &Result<T, WriteError>, now: Instant) {
-        let mut full = self.full();
+        let mut full = self.0.lock();
         match (written, full.as_mut()) {
             (Err(WriteError::Full), _) => *full = Some(Full { tried: now, written: 0 }),
             (Ok(_), Some(Full { written, .. })) if *written + 1 >= WRITES_FOR_ROOM => *full = None,
@@ -46,10 +47,6 @@ impl FullDisk {
             // Other errors do not concern the disk's room.
             (Ok(_), None) | (Err(_), _) => (),
         }
-    }
-
-    fn full(&self) -> MutexGuard<'_, Option<Full>> {
-        self.0.lock().expect("nothing panics while it holds the lock")
     }
 }
 

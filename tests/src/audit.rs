@@ -99,7 +99,7 @@ impl Cluster {
             }
             // A catalog that has just started reports 0 titles.
             let all = found.iter().all(|(search, titles)| *titles != 0 && *search == format!("{titles} titles"));
-            if all && found.windows(2).all(|pair| pair[0] == pair[1]) { Ok(()) } else { Err(format!("{found:?}")) }
+            if all && found.array_windows().all(|[a, b]| a == b) { Ok(()) } else { Err(format!("{found:?}")) }
         })
         .await;
     }

@@ -18,10 +18,10 @@ pub use looks::Scheme;
 
 use crate::wait_until;
 use base64::Engine as _;
+use parking_lot::Mutex;
 use serde_json::{Value, json};
 use session::Session;
 use std::fs;
-use std::sync::Mutex;
 use std::time::Duration;
 
 /// Time limit until a page shows the expected content.

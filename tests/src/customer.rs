@@ -2,11 +2,12 @@
 
 use crate::service::TASK_TIMEOUT;
 use crate::{Answer, hidden, plain_text, wait_until};
+use parking_lot::Mutex;
 use public_api::classic::{Item, Items};
 use reqwest::header::ACCEPT;
 use reqwest::{Client, Method, RequestBuilder};
 use serde_json::json;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use user_agent::Cookies;
 use uuid::Uuid;
 
@@ -154,31 +155,27 @@ impl Customer {
 
     /// Sends a request with the stored cookies, and stores those of the answer.
     pub async fn send(&self, request: RequestBuilder) -> Answer {
-        let request = self.cookies().add_to(request);
+        let request = self.cookies.lock().add_to(request);
         let answer = Answer::to(request).await;
-        self.cookies().store(&answer.headers);
+        self.cookies.lock().store(&answer.headers);
         answer
     }
 
     /// Returns the bytes of a file.
     pub async fn download(&self, path: &str) -> Vec<u8> {
-        let request = self.cookies().add_to(self.request(Method::GET, path));
+        let request = self.cookies.lock().add_to(self.request(Method::GET, path));
         let response = request.send().await.and_then(reqwest::Response::error_for_status);
         response.expect("a file").bytes().await.expect("the whole file").into()
     }
 
     /// Stores the cookie that selects a language, such as `de`.
     pub fn chooses_language(&self, tag: &str) {
-        self.cookies().set("language", tag);
+        self.cookies.lock().set("language", tag);
     }
 
     /// Returns the value of a stored cookie.
     pub fn cookie(&self, name: &str) -> Option<String> {
-        self.cookies().get(name).map(str::to_owned)
-    }
-
-    fn cookies(&self) -> MutexGuard<'_, Cookies> {
-        self.cookies.lock().unwrap_or_else(PoisonError::into_inner)
+        self.cookies.lock().get(name).map(str::to_owned)
     }
 }
 

@@ -11,13 +11,13 @@ use crate::process::{Process, tail};
 use crate::{Answer, Builder, Customer, Operator, TemporaryShop, bookend, online, wait_until};
 use ::cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use in_process::CommandThread;
+use parking_lot::{Mutex, MutexGuard};
 use reqwest::{Client, Method, RequestBuilder};
 use rustix::process::Signal;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 /// Time limit until all replicas are ready, on a busy machine with unoptimised programs.
@@ -379,7 +379,7 @@ impl Cluster {
     }
 
     fn processes(&self) -> MutexGuard<'_, BTreeMap<String, Process>> {
-        self.processes.lock().unwrap_or_else(PoisonError::into_inner)
+        self.processes.lock()
     }
 }
 

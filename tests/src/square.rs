@@ -7,11 +7,12 @@ use crate::till::submit;
 use crate::{Answer, Customer};
 use domain::calendar::Zone;
 use domain::promotion::{moment_text, parse_moment};
+use parking_lot::{Mutex, MutexGuard};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Arc;
 
 pub const API_URL: &str = "SQUARE_API_URL";
 pub const PAGE: &str = "/desk/settings/square";
@@ -108,7 +109,7 @@ impl SquareDouble {
     }
 
     pub fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().expect("no panic")
+        self.state.lock()
     }
 
     /// Adds or replaces an order, which Square hears of at this time.
@@ -130,7 +131,7 @@ fn serve(mut stream: &TcpStream, state: &Mutex<State>) -> io::Result<()> {
     let target = head.first().and_then(|line| line.rsplit_once(' ')).map_or("", |(target, _)| target);
     let request = serde_json::from_slice(&body).unwrap_or_default();
 
-    let mut state = state.lock().expect("no panic");
+    let mut state = state.lock();
     let (status, response) = if header("authorization") == format!("Bearer {}", state.token) {
         state.respond(target, &request)
     } else {

@@ -9,9 +9,10 @@ use cluster::{Member, ReplicaName};
 use domain::ProblemKind;
 use domain::timeouts;
 use futures::future::join_all;
+use parking_lot::Mutex;
 use serve::{CallError, Readiness};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use wire::cart::{Epoch, Layout, LayoutDiff, LayoutKnowledge, Layouts};
 use wire::paths;
@@ -37,7 +38,7 @@ impl Compared {
     /// Records a completed comparison with `peer` under the layouts of this epoch. `whole` says whether the peer's data was
     /// complete.
     pub(super) fn note(&self, epoch: Epoch, peer: &ReplicaName, whole: bool) {
-        let mut compared = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut compared = self.0.lock();
         if compared.0 != epoch {
             *compared = (epoch, BTreeMap::new());
         }
@@ -45,7 +46,7 @@ impl Compared {
     }
 
     fn under(&self, epoch: Epoch) -> BTreeMap<String, bool> {
-        let compared = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let compared = self.0.lock();
         if compared.0 == epoch { compared.1.clone() } else { BTreeMap::new() }
     }
 }

@@ -10,6 +10,7 @@ use crate::store::engine::Engine;
 use crate::store::tables;
 use cluster::StoreAddress;
 use crdt::{Actor, Content, Context};
+use parking_lot::{Mutex, MutexGuard};
 use quorum::Hints;
 use replica::{Checkpoints, ReadError, Readers, Shared, SizeLimit, WriteError};
 use serve::clock;
@@ -17,7 +18,7 @@ use serve::command_line::Fatal;
 use sql::Data;
 use std::collections::BTreeSet;
 use std::path::Path;
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Arc;
 use std::thread::JoinHandle;
 use tokio::sync::{mpsc, oneshot, watch};
 use wire::cart::{DeleteRequest, Digest, Epoch, Key, Merge, Merged, Places};
@@ -165,12 +166,12 @@ impl Store {
 
     /// The digests for comparisons with other replicas.
     pub(crate) fn digests(&self) -> MutexGuard<'_, Digests> {
-        locked(&self.digests)
+        self.digests.lock()
     }
 
     /// The hints for other replicas.
     pub(crate) fn owed(&self) -> MutexGuard<'_, Owed> {
-        locked(&self.owed)
+        self.owed.lock()
     }
 
     async fn ask<T>(&self, work: impl FnOnce(Answer<T>) -> Work) -> Result<T, WriteError> {
@@ -181,10 +182,6 @@ impl Store {
         })?;
         answered.await.unwrap_or(Err(WriteError::Stopping))
     }
-}
-
-fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().expect("nothing panics while it holds the lock")
 }
 
 /// The answer to a request. It is sent after the commit.
@@ -266,7 +263,7 @@ impl Writer {
     }
 
     fn update_digests(&self, changes: &[Change], after: &[Option<Digest>]) {
-        let mut digests = locked(&self.digests);
+        let mut digests = self.digests.lock();
         for (change, after) in changes.iter().zip(after) {
             let bucket = Places::bucket_of(&change.key);
             if let Some(before) = &change.before {
@@ -279,7 +276,7 @@ impl Writer {
     }
 
     fn add_hints(&self, owed: Vec<(String, Key)>) {
-        let mut hints = locked(&self.owed);
+        let mut hints = self.owed.lock();
         for (missing, key) in owed {
             // If the hints are full, the next comparison finds the difference.
             hints.note(missing, key);

@@ -228,6 +228,7 @@ fn is_public_v6(address: Ipv6Addr) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
     use std::cell::Cell;
     use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
     use tokio::net::TcpListener;
@@ -270,7 +271,7 @@ mod tests {
     #[tokio::test]
     async fn the_client_does_not_follow_a_redirect_by_itself() {
         let response = request_from_mock("302 Found\r\nLocation: ../new/7.png", b"", REQUEST_TIMEOUT).await;
-        assert!(matches!(&response, Ok(Response::Redirect(url)) if url.path() == "/new/7.png"), "{response:?}");
+        assert_matches!(&response, Ok(Response::Redirect(url)) if url.path() == "/new/7.png");
     }
 
     #[tokio::test]
@@ -368,7 +369,7 @@ mod tests {
     fn a_source_is_an_https_address_or_a_file_beside_the_books() {
         let read = |text: &str| Source::read(text, Path::new("/books"));
         assert_eq!(read("covers/7.png"), Ok(Source::File("/books/covers/7.png".into())));
-        assert!(matches!(read("https://pictures.example/7.png"), Ok(Source::Address(_))));
+        assert_matches!(read("https://pictures.example/7.png"), Ok(Source::Address(_)));
         for wrong in [
             "",
             "/etc/passwd",

@@ -7,10 +7,10 @@ use cluster::Member;
 use domain::handover::HandoverStatus;
 use domain::{Problem, ProblemKind};
 use journal::{ActorId, Handover, Held};
+use parking_lot::Mutex;
 use replica::ReadError;
 use serve::stand_in::SETTLING_TIME;
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::sync::{RwLock, RwLockReadGuard, RwLockWriteGuard};
 
@@ -43,12 +43,12 @@ impl Duties {
     }
 
     fn name_of(&self, actor: ActorId) -> Option<String> {
-        lock(&self.names).get(&actor).cloned()
+        self.names.lock().get(&actor).cloned()
     }
 
     /// Returns when each journal last changed its writer.
     pub(super) fn change_times(&self, held: &Held) -> Vec<(ActorId, Instant)> {
-        let mut noticed = lock(&self.noticed);
+        let mut noticed = self.noticed.lock();
         for (journal, handover) in &held.handovers {
             if noticed.get(journal).is_none_or(|(last, _)| last != handover) {
                 noticed.insert(*journal, (handover.clone(), Some(Instant::now())));
@@ -56,10 +56,6 @@ impl Duties {
         }
         noticed.iter().filter_map(|(journal, (_, time))| Some((*journal, (*time)?))).collect()
     }
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// A journal that is written by another catalog than the one that began it.
@@ -77,7 +73,7 @@ impl Peers {
         let mut actors = published.held.handovers.iter().flat_map(|(journal, handover)| [*journal, handover.to]);
         if actors.any(|actor| self.duties.name_of(actor).is_none()) {
             let names = self.store.incarnations().await?;
-            lock(&self.duties.names).extend(names);
+            self.duties.names.lock().extend(names);
         }
         Ok(())
     }

@@ -113,6 +113,7 @@ fn not_noted(error: &stock::AdjustError) -> Problem {
 mod tests {
     use super::*;
     use domain::Money;
+    use std::assert_matches;
 
     fn priced(cents: u64) -> Fields {
         price_alone(Money::from_cents(cents).expect("small"))
@@ -122,10 +123,8 @@ mod tests {
     fn a_price_change_is_shown_as_such_and_other_changes_by_field_names() {
         let (was, now) = (priced(1000), priced(1250));
         let changes = describe_set(Some(&was), &now);
-        assert!(
-            matches!(changes, Changed::Price { was, now } if (was.cents(), now.cents()) == (1000, 1250)),
-            "{changes:?}"
-        );
+        assert_matches!(changes, Changed::Price { was, now } if (was.cents(), now.cents()) == (1000, 1250),
+            "{changes:?}");
         let now = Fields { description: Some("x".repeat(4000)), ..now };
         let Changed::Fields(fields) = describe_set(Some(&was), &now) else { panic!("fields") };
         let changes: Vec<_> = fields.iter().map(|one| (one.field.name(), one.was.as_str(), one.now.len())).collect();

@@ -15,7 +15,7 @@ use domain::{Problem, timeouts};
 use serde::Deserialize;
 use serve::clock;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 use tempfile::TempDir;
 use tokio::fs::{File, OpenOptions};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -143,7 +143,7 @@ impl Imports {
             ));
         }
         let job = {
-            let mut jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut jobs = self.inner.jobs.lock();
             self.prune(&mut jobs);
             jobs.entry(status.id).or_insert_with(|| Arc::new(Job::from_status(status.clone(), path))).clone()
         };

@@ -5,11 +5,11 @@ use super::{CheckedFile, Tally, history, options};
 use book_files::ReadOptions;
 use domain::message::{ImportError, Message};
 use domain::{IdempotencyKey, Problem, ProblemKind};
+use parking_lot::{Mutex, MutexGuard};
 use std::fs::OpenOptions;
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use uuid::Uuid;
 use wire::import::{
@@ -121,39 +121,35 @@ impl Job {
     }
 
     fn file(&self) -> MutexGuard<'_, PathBuf> {
-        self.file.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.file.lock()
     }
 
     pub(super) fn status(&self) -> Status {
-        let state = self.state();
+        let state = self.state.lock();
         Status { covers: state.covers.progress(Instant::now()), ..state.status.clone() }
     }
 
     pub(super) fn keep_follow_up(&self, covers: Vec<MissingCover>, tags: Tags) {
-        let state = &mut *self.state();
+        let state = &mut *self.state.lock();
         state.covers = CoverQueue::new(covers);
         (state.status.tags, state.tags) = tags.into_common();
     }
 
     pub(super) fn with_covers<T>(&self, work: impl FnOnce(&mut CoverQueue) -> T) -> T {
-        work(&mut self.state().covers)
+        work(&mut self.state.lock().covers)
     }
 
     pub(super) fn tags(&self) -> Vec<Tag> {
-        self.state().tags.clone()
+        self.state.lock().tags.clone()
     }
 
     /// The first bad rows, at most `most`.
     pub(super) fn bad_rows(&self, most: usize) -> Vec<BadRow> {
-        self.state().bad_rows.iter().take(most).cloned().collect()
+        self.state.lock().bad_rows.iter().take(most).cloned().collect()
     }
 
     pub(super) fn is_over(&self) -> bool {
-        let State { status, covers, .. } = &*self.state();
+        let State { status, covers, .. } = &*self.state.lock();
         status.phase.is_over() && !status.is_being_undone() && !covers.is_running(Instant::now())
     }
 
@@ -171,7 +167,7 @@ impl Job {
     pub(super) fn unknown_columns(&self, reading: &ReadOptions) -> Option<Vec<FileColumn>> {
         let error = book_files::open(&self.path(), reading).err()?;
         let map = self.status().options.map;
-        let columns = self.columns(reading).filter(|_| map.is_empty() || self.state().is_repeated)?;
+        let columns = self.columns(reading).filter(|_| map.is_empty() || self.state.lock().is_repeated)?;
         self.update(|status| status.notes.extend((!map.is_empty()).then_some(error)));
         Some(columns)
     }
@@ -209,14 +205,14 @@ impl Job {
             self.tidy();
             return Err(problem);
         }
-        let mut state = self.state();
+        let mut state = self.state.lock();
         (state.status.bytes, state.touched) = (end, Instant::now());
         Ok(())
     }
 
     /// Completes the upload.
     pub(super) fn begin(&self) -> Result<(), Problem> {
-        let mut state = self.state();
+        let mut state = self.state.lock();
         if state.status.phase != Phase::Arriving {
             return Err(Problem::definite(
                 409,
@@ -230,7 +226,7 @@ impl Job {
 
     /// Starts again with other options, if the file is still here.
     pub(super) fn begin_again(&self, options: ImportOptions) -> Result<(), Problem> {
-        let mut state = self.state();
+        let mut state = self.state.lock();
         if !state.status.is_kept {
             return Err(Problem::from_message(409, ProblemKind::ImportBegun, ImportError::FileGone));
         }
@@ -244,13 +240,13 @@ impl Job {
 
     /// Keeps the file after this result, so that the import can go on with other options.
     pub(super) fn keep(&self) {
-        let mut state = self.state();
+        let mut state = self.state.lock();
         (state.status.is_kept, state.touched) = (true, Instant::now());
     }
 
     /// Gives up a kept file that was not used for this time. Returns whether it can be removed.
     pub(super) fn forget(&self, after: Duration) -> bool {
-        let mut state = self.state();
+        let mut state = self.state.lock();
         if !state.status.is_kept || state.touched.elapsed() < after {
             return false;
         }
@@ -263,7 +259,7 @@ impl Job {
 
     pub(super) fn cancel(&self) {
         self.cancelled.store(true, Ordering::Relaxed);
-        let mut state = self.state();
+        let mut state = self.state.lock();
         state.covers.stop();
         // A running import checks this itself, and stops between two batches.
         if matches!(state.status.phase, Phase::Arriving | Phase::Columns) {
@@ -278,7 +274,7 @@ impl Job {
     /// Returns how much longer to wait for the next part. Gives the upload up if no part came for `patience`. Returns `None` if
     /// no upload is expected any more.
     pub(super) fn may_wait(&self, patience: Duration) -> Option<Duration> {
-        let mut state = self.state();
+        let mut state = self.state.lock();
         if state.status.phase != Phase::Arriving {
             return None;
         }
@@ -291,7 +287,7 @@ impl Job {
 
     /// Sets the phase.
     pub(super) fn is(&self, phase: Phase) {
-        self.state().status.phase = phase;
+        self.state.lock().status.phase = phase;
     }
 
     /// Removes the files that an import no longer needs. Blocks.
@@ -308,7 +304,7 @@ impl Job {
 
     /// Returns whether the undo has to be started: a repeated request finds it running or done.
     pub(super) fn begin_undo(&self) -> Result<bool, Problem> {
-        let status = &mut self.state().status;
+        let status = &mut self.state.lock().status;
         let undo = status.undo.as_mut().filter(|_| status.phase.is_over());
         let undo =
             undo.ok_or_else(|| Problem::from_message(409, ProblemKind::ImportBegun, ImportError::NothingToUndo))?;
@@ -321,7 +317,7 @@ impl Job {
 
     /// Records the progress of the check after `read` bytes.
     pub(super) fn record_check(&self, file: &CheckedFile, read: u64) {
-        let State { status, bad_rows, .. } = &mut *self.state();
+        let State { status, bad_rows, .. } = &mut *self.state.lock();
         let to_wire = |row: &book_files::BadRow| BadRow {
             place: Message::Place(row.at.clone()),
             field: row.field.clone().map_or_else(|| Message::text(""), Message::Field),
@@ -340,7 +336,7 @@ impl Job {
 
     /// Records the progress of the import after `done` rows.
     pub(super) fn record_import(&self, file: &CheckedFile, done: u64, tally: &Tally) {
-        let status = &mut self.state().status;
+        let status = &mut self.state.lock().status;
         status.done = done;
         (status.added, status.changed, status.recounted) = (tally.added, tally.changed, tally.count.changed);
         status.uncounted = tally.count.failures.len() as u64;
@@ -356,7 +352,7 @@ impl Job {
     }
 
     pub(super) fn update(&self, change: impl FnOnce(&mut Status)) {
-        change(&mut self.state().status);
+        change(&mut self.state.lock().status);
     }
 }
 

@@ -6,9 +6,10 @@
 use super::replaced::ReplacedData;
 use crate::peers::Peers;
 use journal::ActorId;
+use parking_lot::Mutex;
 use replica::ReadError;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use wire::retirement::StrandedAlarm;
 
@@ -36,7 +37,7 @@ impl StrandedUnits {
 
     /// The result of the latest count.
     pub(crate) fn latest(&self) -> StrandedAlarm {
-        self.latest.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.latest.lock().clone()
     }
 
     /// Counts once. If the data can't be read, the previous result stays.
@@ -48,7 +49,7 @@ impl StrandedUnits {
                 let alarm = StrandedAlarm::new(&units_of, settling);
                 metrics::gauge!("catalog_stranded_units")
                     .set(f64::from(u32::try_from(alarm.units).unwrap_or(u32::MAX)));
-                *self.latest.lock().unwrap_or_else(PoisonError::into_inner) = alarm;
+                *self.latest.lock() = alarm;
             }
             Err(error) => tracing::warn!(%error, "the stranded units can't be counted"),
         }

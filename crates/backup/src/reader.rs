@@ -186,6 +186,7 @@ mod tests {
     use crate::{BackupWriter, Header, Part, PrivateKeys, Recipients, Record, Row};
     use age::pq::Identity;
     use journal::{ActorId, Body, Head, Run};
+    use std::assert_matches;
 
     const ACTOR: ActorId = ActorId::from_bits(1);
 
@@ -239,7 +240,7 @@ mod tests {
         let mut changed = run();
         changed.bodies.reverse();
         for records in [vec![Record::Entries(Part::Catalog, changed)], Vec::new()] {
-            assert!(matches!(read(&file(&records, &[]), &PrivateKeys::default()), Err(FileError::Damaged(_))));
+            assert_matches!(read(&file(&records, &[]), &PrivateKeys::default()), Err(FileError::Damaged(_)));
         }
     }
 
@@ -247,10 +248,10 @@ mod tests {
     fn other_files_and_other_keys_are_named() {
         let encrypted = file(&records(), &[Identity::generate().to_public().to_string()]);
         let (none, other) = (PrivateKeys::default(), PrivateKeys(vec![Box::new(Identity::generate())]));
-        assert!(matches!(read(&encrypted, &none), Err(FileError::NeedsKey)));
-        assert!(matches!(read(&encrypted, &other), Err(FileError::WrongKey)));
-        assert!(matches!(read(b"SQLite format 3\0", &none), Err(FileError::OfOneReplica)));
-        assert!(matches!(read(b"isbn,title\n", &none), Err(FileError::NotABackup)));
+        assert_matches!(read(&encrypted, &none), Err(FileError::NeedsKey));
+        assert_matches!(read(&encrypted, &other), Err(FileError::WrongKey));
+        assert_matches!(read(b"SQLite format 3\0", &none), Err(FileError::OfOneReplica));
+        assert_matches!(read(b"isbn,title\n", &none), Err(FileError::NotABackup));
     }
 
     #[test]

@@ -5,12 +5,12 @@ use crate::{FiledBook, source};
 use domain::csv::Dialect;
 use domain::message::{FileError, Message};
 use domain::{Cover, Isbn};
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::collections::{BTreeSet, HashMap};
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
 use unicode_normalization::UnicodeNormalization;
 use zip::ZipArchive;
 
@@ -85,7 +85,7 @@ impl Pictures {
 
     /// Reads a picture, up to one byte more than a photo may have.
     pub fn read(&self, name: &str) -> Result<Vec<u8>, Message> {
-        let mut archive = self.archive.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut archive = self.archive.lock();
         let picture = archive.by_name(name).map_err(|error| FileError::ArchiveDamaged(error.to_string()))?;
         let mut bytes = Vec::new();
         picture.take(Cover::MAX_PHOTO_BYTES as u64 + 1).read_to_end(&mut bytes).map_err(io_message)?;

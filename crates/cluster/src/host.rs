@@ -1,11 +1,12 @@
 //! The address of a machine: an IP address, or a name that the system looks up.
 
+use parking_lot::RwLock;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::str::FromStr;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
 const MAX_NAME_LENGTH: usize = 253;
 const MAX_LABEL_LENGTH: usize = 63;
@@ -61,7 +62,7 @@ impl Host {
         };
         let mut addresses = resolver::look_up(name);
         addresses.sort_by_key(IpAddr::is_ipv6);
-        let mut lookups = LOOKUPS.write().unwrap_or_else(PoisonError::into_inner);
+        let mut lookups = LOOKUPS.write();
         let last = lookups.entry(Arc::clone(name)).or_default();
         if addresses.is_empty() && last.failures < TOLERATED_FAILURES {
             last.failures += 1;
@@ -75,9 +76,7 @@ impl Host {
     pub(crate) fn known_addresses(&self) -> Option<Vec<IpAddr>> {
         match self {
             Self::Ip(ip) => Some(vec![*ip]),
-            Self::Name(name) => {
-                LOOKUPS.read().unwrap_or_else(PoisonError::into_inner).get(name).map(|last| last.addresses.clone())
-            }
+            Self::Name(name) => LOOKUPS.read().get(name).map(|last| last.addresses.clone()),
         }
     }
 

@@ -59,7 +59,7 @@ pub(crate) struct ElementSetJson {
 
 fn check_sorted(actors: impl Iterator<Item = Actor>, field: &str) -> Result<Vec<Actor>, NotValid> {
     let actors: Vec<Actor> = actors.collect();
-    let ascending = actors.windows(2).all(|two| two[0] < two[1]);
+    let ascending = actors.array_windows().all(|[a, b]| a < b);
     if ascending { Ok(actors) } else { Err(wrong(field, "actors must be in order, with no duplicates")) }
 }
 

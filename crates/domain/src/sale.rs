@@ -61,7 +61,7 @@ impl TryFrom<Vec<Line>> for Basket {
             return Err(NotValid("an order must have 1 to 100 lines"));
         }
         lines.sort();
-        if lines.windows(2).any(|pair| pair[0].item == pair[1].item) {
+        if lines.array_windows().any(|[a, b]| a.item == b.item) {
             return Err(NotValid("an order must list each item only once"));
         }
         Ok(Self(lines))

@@ -186,6 +186,7 @@ mod tests {
     use super::*;
     use crate::{Body, Handover, Head};
     use serde::{Deserialize, Serialize};
+    use std::assert_matches;
 
     /// A test operation: a number, the retirement of the other actor at `end`, or a handover.
     #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -295,7 +296,7 @@ mod tests {
         let bodies = [Body::write(&1), Body::write(&"no number")].map(|body| body.expect("JSON"));
         let unreadable = Run::following(OTHER, Head::genesis(OTHER), bodies.into());
         assert_eq!(draft.accept_run(&run(ActorId::from_bits(3), &[7]), None), Ok(()));
-        assert!(matches!(draft.accept_run(&unreadable, None), Err(RunError::Unreadable { seq: 2, .. })));
+        assert_matches!(draft.accept_run(&unreadable, None), Err(RunError::Unreadable { seq: 2, .. }));
         assert_eq!(draft.accept_run(&run(ActorId::from_bits(4), &[8]), None), Ok(()));
         let actors: Vec<_> = draft.arrived().iter().map(|entry| entry.actor).collect();
         assert_eq!(actors, [3, 4].map(ActorId::from_bits));

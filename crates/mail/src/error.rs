@@ -187,6 +187,7 @@ impl Reply {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn classify(stage: Stage, reply: &str) -> SendError {
         SendError::from_reply(stage, reply[..3].parse().expect("a code"), &reply[4..])
@@ -206,7 +207,7 @@ mod tests {
             "553 mailbox name not allowed",
             "556 5.1.10 the domain takes no mail",
         ] {
-            assert!(matches!(classify(Stage::Recipient, reply), SendError::Refused(_)), "{reply}");
+            assert_matches!(classify(Stage::Recipient, reply), SendError::Refused(_), "{reply}");
         }
         assert_eq!(classify(Stage::Content, "550 5.1.1 a@example.org unknown"), SendError::Refused("550 5.1.1".into()));
     }
@@ -241,7 +242,7 @@ mod tests {
             (Stage::Content, "432 4.3.2 concurrent connections limit exceeded", Cause::Limit),
         ] {
             let error = classify(stage, reply);
-            assert!(matches!(&error, SendError::Server(server) if server.cause == cause), "{reply}: {error}");
+            assert_matches!(&error, SendError::Server(server) if server.cause == cause, "{reply}: {error}");
         }
     }
 
@@ -255,7 +256,7 @@ mod tests {
             (Stage::Content, "552 5.3.4 size limit exceeded"),
             (Stage::Content, "554 transaction failed"),
         ] {
-            assert!(matches!(classify(stage, reply), SendError::Deferred(_)), "{reply}");
+            assert_matches!(classify(stage, reply), SendError::Deferred(_), "{reply}");
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::*;
 use smtp_sink::SmtpSink;
+use std::assert_matches;
 
 async fn send(sink: &SmtpSink, from: &str, to: &str, text: &str) -> Result<(), SendError> {
     send_with_body(sink, from, to, text, "").await
@@ -74,7 +75,7 @@ async fn without_smtputf8_only_an_umlaut_in_the_recipient_is_final() {
     let sink = SmtpSink::start().expect("a free port");
     assert_eq!(send(&sink, "shop@example.org", "jörg@example.org", "Hello").await, Err(SendError::Address));
     let result = send(&sink, "bücher@example.org", "ada@example.org", "Hello").await;
-    assert!(matches!(result, Err(SendError::Server(ServerError { cause: Cause::Sender, .. }))), "{result:?}");
+    assert_matches!(result, Err(SendError::Server(ServerError { cause: Cause::Sender, .. })));
 }
 
 #[tokio::test]

@@ -233,6 +233,7 @@ fn elsewhere_may_help(refused: &Refused) -> bool {
 mod tests {
     use super::*;
     use domain::{ItemId, Quantity};
+    use std::assert_matches;
 
     const AT_ONCE: Duration = Duration::ZERO;
 
@@ -325,7 +326,7 @@ mod tests {
         let step = buying.answered(Err(Refused::NeedsPatience { item: ItemId(1), unsure: true }), AT_ONCE);
         assert_eq!(step, BuyingStep::Ask { replica: "A", pace: Pace::Patient, again: false });
         let step = buying.answered(Err(sold_out()), AT_ONCE);
-        assert!(matches!(step, BuyingStep::Done(Err(PurchaseError::Uncertain(_)))), "{step:?}");
+        assert_matches!(step, BuyingStep::Done(Err(PurchaseError::Uncertain(_))));
     }
 
     #[test]

@@ -156,6 +156,7 @@ fn no_catalog_answered() -> Refused {
 mod tests {
     use super::*;
     use domain::{ItemId, Quantity};
+    use std::assert_matches;
 
     const AT_ONCE: Duration = Duration::ZERO;
 
@@ -214,7 +215,7 @@ mod tests {
     fn a_sale_whose_holder_can_not_return_can_be_given_up_at_once() {
         let (mut selling, _) = Selling::begin(Pace::Patient, vec!["A"]);
         let lost = Err(Refused::HeldElsewhere { item: ItemId(1), holder: "the lost data of catalogB".into() });
-        assert!(matches!(selling.answered(lost.clone(), AT_ONCE), SellingStep::Wait(_)));
+        assert_matches!(selling.answered(lost.clone(), AT_ONCE), SellingStep::Wait(_));
         assert_eq!(selling.give_up(), SellingStep::Done(lost));
     }
 

@@ -11,8 +11,8 @@
 
 use domain::OrderId;
 use domain::sale::Refused;
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 /// How long a request without an answer is remembered.
@@ -66,7 +66,7 @@ impl<R: Ord + Clone> Unanswered<R> {
     }
 
     fn orders(&self) -> MutexGuard<'_, BTreeMap<OrderId, Silent<R>>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 }
 

@@ -201,6 +201,7 @@ pub(crate) fn lock(directory: &Path) -> Result<File, OpenError> {
 #[cfg(test)]
 mod tests {
     use super::{Database, JOURNAL_TABLES, OpenError};
+    use std::assert_matches;
 
     #[test]
     fn tables_are_migrated_once_and_never_back() {
@@ -209,7 +210,7 @@ mod tests {
         open(&[JOURNAL_TABLES]).expect("opens");
         open(&[JOURNAL_TABLES, "create table more (n integer)"]).expect("the new table is made, the others are there");
         open(&[JOURNAL_TABLES, "create table more (n integer)"]).expect("nothing is made twice");
-        assert!(matches!(open(&[JOURNAL_TABLES]), Err(OpenError::Later(_, 2, 1))));
+        assert_matches!(open(&[JOURNAL_TABLES]), Err(OpenError::Later(_, 2, 1)));
     }
 
     #[test]

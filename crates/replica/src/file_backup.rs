@@ -251,6 +251,7 @@ mod tests {
     use cluster::Tier;
     use journal::ActorId;
     use sql::all;
+    use std::assert_matches;
     use std::path::Path;
     use std::{fs, io};
 
@@ -281,10 +282,10 @@ mod tests {
         store::become_actor(&running.writer, ActorId::from_bits(7)).expect("writes");
         running.writer.execute("insert into head values ('a', 1, 'b')", ()).expect("writes");
         back_up(&data, KIND, &copy, |_, _| ()).expect("copies");
-        assert!(matches!(back_up(&data, KIND, &copy, |_, _| ()), Err(CopyError::There { .. })));
-        assert!(matches!(restore(&data, KIND, &copy, true), Err(CopyError::Open(_))), "it is running");
+        assert_matches!(back_up(&data, KIND, &copy, |_, _| ()), Err(CopyError::There { .. }));
+        assert_matches!(restore(&data, KIND, &copy, true), Err(CopyError::Open(_)), "it is running");
         drop(running);
-        assert!(matches!(restore(&data, KIND, &copy, false), Err(CopyError::There { .. })));
+        assert_matches!(restore(&data, KIND, &copy, false), Err(CopyError::There { .. }));
         let aside = restore(&data, KIND, &copy, true).expect("restores").expect("it was moved aside");
         assert!(aside.exists());
         let restored = Database::open(&data, KIND.file, TABLES).expect("opens");
@@ -350,9 +351,9 @@ mod tests {
         drop(Database::open(&directory.path().join("other"), KIND.file, TABLES).expect("opens"));
         back_up(&directory.path().join("other"), KIND, &copy, |_, _| ()).expect("copies");
         let other = Kind { own_table: "orders", ..KIND };
-        assert!(matches!(restore(&data, other, &copy, false), Err(CopyError::Unfit { .. })));
+        assert_matches!(restore(&data, other, &copy, false), Err(CopyError::Unfit { .. }));
         let older = Kind { tables: &TABLES[..1], ..KIND };
-        assert!(matches!(restore(&data, older, &copy, false), Err(CopyError::Unfit { .. })));
+        assert_matches!(restore(&data, older, &copy, false), Err(CopyError::Unfit { .. }));
         let mut bytes = fs::read(&copy).expect("reads");
         let middle = bytes.len() / 2;
         bytes[..middle].fill(0x55);

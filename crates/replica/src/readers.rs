@@ -4,12 +4,13 @@ use crate::Kind;
 use crate::database::{OpenError, reader};
 use cluster::StoreAddress;
 use domain::{Problem, ProblemKind};
+use parking_lot::Mutex;
 use serve::command_line::Fatal;
 use serve::{ClassicRefusal, Refusal};
 use sql::{Data, Postgres, Servers, SharedTables};
 use std::any::Any;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::runtime::Handle;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -73,7 +74,7 @@ struct Barrier {
 
 impl Barrier {
     fn pass(&self, connection: &Postgres) -> sql::Result<()> {
-        let mut passed = self.passed.lock().expect("nothing panics while it holds the lock");
+        let mut passed = self.passed.lock();
         if *passed != connection.server_start() {
             connection.begin(self.lock)?;
             connection.commit()?;
@@ -173,13 +174,9 @@ struct Pool {
 }
 
 impl Pool {
-    fn idle(&self) -> MutexGuard<'_, Vec<Reader>> {
-        self.idle.lock().expect("nothing panics while it holds the lock")
-    }
-
     /// Returns a connection that has begun to read a snapshot.
     fn begin(&self) -> sql::Result<Reader> {
-        let idle = self.idle().pop();
+        let idle = self.idle.lock().pop();
         if let Some(connection) = idle.filter(|idle| idle.begin().is_ok()) {
             return Ok(connection);
         }
@@ -192,7 +189,7 @@ impl Pool {
     fn end(&self, connection: Reader) {
         // A transaction that can't end would show this snapshot for ever, so its connection is replaced.
         if connection.end().is_ok() {
-            self.idle().push(connection);
+            self.idle.lock().push(connection);
         }
     }
 
@@ -205,7 +202,7 @@ impl Pool {
     }
 
     fn look_once<T>(&self, turn: OwnedSemaphorePermit, look: impl Fn(&dyn Data) -> sql::Result<T>) -> sql::Result<T> {
-        let idle = self.idle().pop();
+        let idle = self.idle.lock().pop();
         let seen = idle.and_then(|idle| Some((look(idle.data()).ok()?, idle)));
         let (seen, connection) = if let Some(seen) = seen {
             seen
@@ -214,7 +211,7 @@ impl Pool {
             let connection = self.source.open()?;
             (look(connection.data())?, connection)
         };
-        self.idle().push(connection);
+        self.idle.lock().push(connection);
         drop(turn);
         Ok(seen)
     }

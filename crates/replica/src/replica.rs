@@ -7,11 +7,12 @@ use crate::stored::{Command, Reply, Stored};
 use crate::writer::Work;
 use domain::{Problem, ProblemKind};
 use journal::{ActorId, Frozen, Held, Reach, Run, Tail};
+use parking_lot::{Mutex, MutexGuard};
 use rusqlite::Connection;
 use serve::purchase_log;
 use serve::{ClassicRefusal, Refusal};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{Notify, mpsc, oneshot, watch};
 
@@ -285,26 +286,22 @@ impl<M: Stored> Replica<M> {
     }
 
     pub(crate) fn tail(&self) -> MutexGuard<'_, Option<Tail>> {
-        self.tail.lock().expect("nothing panics while it holds the lock")
-    }
-
-    fn peers(&self) -> MutexGuard<'_, Peers> {
-        self.peers.lock().expect("nothing panics while it holds the lock")
+        self.tail.lock()
     }
 
     /// The last entry of `actor` that `peer` is known to hold.
     pub fn held_by(&self, peer: &str, actor: ActorId) -> u64 {
-        self.peers().reach.held_by(peer, actor)
+        self.peers.lock().reach.held_by(peer, actor)
     }
 
     /// The number of `peers` that are known to hold entry `seq` of `actor`.
     pub fn copies<'a>(&self, peers: impl Iterator<Item = &'a str>, actor: ActorId, seq: u64) -> usize {
-        self.peers().reach.copies(peers, actor, seq)
+        self.peers.lock().reach.copies(peers, actor, seq)
     }
 
     /// The actor of `peer`, if it has reported since this process started.
     pub fn actor_of(&self, peer: &str) -> Option<ActorId> {
-        self.peers().actors.get(peer).copied()
+        self.peers.lock().actors.get(peer).copied()
     }
 
     /// Waits until all of `peers` hold entry `seq` of `actor`, for `patience` at most.
@@ -317,12 +314,12 @@ impl<M: Stored> Replica<M> {
     }
 
     pub(crate) fn report_count(&self, peer: &str) -> u64 {
-        self.peers().reach.report_count(peer)
+        self.peers.lock().reach.report_count(peer)
     }
 
     /// Lets `record` note the heads of `peer`, and records its actor if it is in the report.
     pub(crate) fn report(&self, peer: &str, me: Option<ActorId>, record: impl FnOnce(&mut Reach)) {
-        let mut peers = self.peers();
+        let mut peers = self.peers.lock();
         record(&mut peers.reach);
         if let Some(me) = me {
             peers.actors.insert(peer.to_owned(), me);

@@ -13,9 +13,10 @@ use crate::stored::Stored;
 use crate::writer::{Work, Writer};
 use crate::{OpenError, WriterThread};
 use journal::{ActorId, Head, Held};
+use parking_lot::Mutex;
 use serve::{Readiness, task};
 use sql::{Postgres, each};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot, watch};
 

@@ -10,11 +10,12 @@ use cluster::{Member, Paths, StoreAddress};
 use domain::timeouts;
 use futures::future::join_all;
 use journal::{ActorId, Rejoin, Sighting, Tail, Verdict, Witness, judge, rejoin};
+use parking_lot::Mutex;
 use rusqlite::Connection;
 use serve::command_line::ReplicaConfig;
 use serve::{Caller, Readiness, task};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, watch};
 use wire::paths;
@@ -215,9 +216,7 @@ async fn choose_actor<M: Stored>(
         tracing::error!(%error, "can't write the witness file");
         std::process::exit(1);
     }
-    if let Ok(mut tail) = files.tail.lock() {
-        *tail = Some(Tail::new(me, head, TAIL_LENGTH));
-    }
+    *files.tail.lock() = Some(Tail::new(me, head, TAIL_LENGTH));
     let Files { database, witness, tail, .. } = files;
     let database = Engine::Own(Own { database, witness, checkpoints: Checkpoints::default() });
     Writer { tables, database, tail, me, published, is_loading: setup.is_loading }

@@ -28,9 +28,10 @@ use crate::start::{TAIL_LENGTH, random_actor};
 use crate::store;
 use crate::stored::{Command, Reply, Stored};
 use journal::{ActorId, Draft, HandedOver, Head, Held, Operation, Run, Tail};
+use parking_lot::Mutex;
 use sql::Data;
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, oneshot, watch};
 
@@ -184,7 +185,7 @@ impl<M: Stored> Writer<M> {
             self.database.witness(witness);
         }
         self.database.remember(decided.held.witness(self.me));
-        if let Some(tail) = self.tail.lock().expect("nothing panics while it holds the lock").as_mut() {
+        if let Some(tail) = self.tail.lock().as_mut() {
             tail.extend(decided.entries.into_iter().filter(|entry| entry.actor == self.me));
         }
         self.publish(decided.held, standbys);
@@ -205,8 +206,7 @@ impl<M: Stored> Writer<M> {
         tracing::warn!(before = %self.me, actor = %me, "continuing as a new actor without units");
         self.me = me;
         self.tables.forget();
-        *self.tail.lock().expect("nothing panics while it holds the lock") =
-            Some(Tail::new(me, Head::genesis(me), TAIL_LENGTH));
+        *self.tail.lock() = Some(Tail::new(me, Head::genesis(me), TAIL_LENGTH));
         Ok(())
     }
 

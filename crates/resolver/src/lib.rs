@@ -5,10 +5,10 @@
 //! lookup goes on, and its answer serves later connections.
 
 use dns_lookup::LookupErrorKind;
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::BTreeMap;
 use std::io;
 use std::net::{IpAddr, SocketAddr};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::sync::watch;
 
@@ -95,5 +95,5 @@ fn running_lookup(host: &str) -> io::Result<Lookup> {
 
 /// Ignores poisoning: no change leaves a name invalid.
 fn names() -> MutexGuard<'static, BTreeMap<String, Name>> {
-    NAMES.lock().unwrap_or_else(PoisonError::into_inner)
+    NAMES.lock()
 }

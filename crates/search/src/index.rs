@@ -26,13 +26,14 @@ pub(crate) use frequent::Frequent;
 pub use groups::RelativeIds;
 use matching::SegmentTerms;
 use moka::sync::Cache;
+use parking_lot::{Mutex, RwLock};
 use segment::SegmentSearch;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Range;
 use std::path::Path;
-use std::sync::{Arc, Mutex, OnceLock, PoisonError, RwLock};
+use std::sync::{Arc, OnceLock};
 use tally::Tally;
 use tantivy::directory::MmapDirectory;
 use tantivy::index::SegmentId;
@@ -245,7 +246,7 @@ impl Index {
     pub(crate) fn refresh(&self) -> Result<(), IndexError> {
         self.0.reader.reload()?;
         let searcher = self.0.reader.searcher();
-        let mut read = self.0.read.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut read = self.0.read.lock();
         let (cached_columns, dictionary) = &mut *read;
         let mut columns = Vec::with_capacity(searcher.segment_readers().len());
         for segment in searcher.segment_readers() {
@@ -258,12 +259,12 @@ impl Index {
         let ids = searcher.segment_readers().iter().map(SegmentReader::segment_id);
         *cached_columns = ids.zip(columns.iter().cloned()).collect();
         let snapshot = Arc::new(Snapshot::new(searcher, columns, dictionary.clone()));
-        *self.0.snapshot.write().unwrap_or_else(PoisonError::into_inner) = snapshot;
+        *self.0.snapshot.write() = snapshot;
         Ok(())
     }
 
     fn snapshot(&self) -> Arc<Snapshot> {
-        Arc::clone(&self.0.snapshot.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.0.snapshot.read())
     }
 
     /// Returns the segments to merge into one.

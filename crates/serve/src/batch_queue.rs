@@ -309,6 +309,7 @@ mod tests {
     use super::{BatchQueue, QueuedRequest};
     use crate::caller::CallError;
     use cluster::{Member, ReplicaName};
+    use std::assert_matches;
     use std::net::Ipv4Addr;
     use std::sync::atomic::Ordering;
     use std::time::Duration;
@@ -330,7 +331,7 @@ mod tests {
     async fn a_request_that_is_not_sent_in_time_is_busy_and_is_never_sent() {
         let (test_queue, mut waiting) = test_queue();
         let outcome = test_queue.ask(7).await;
-        assert!(matches!(outcome, Err(CallError::Busy { .. })), "{outcome:?}");
+        assert_matches!(outcome, Err(CallError::Busy { .. }));
         let queued = waiting.recv().await.expect("it is still in the queue");
         assert!(queued.taken.load(Ordering::Acquire), "and its asker has taken it back");
     }
@@ -352,13 +353,13 @@ mod tests {
         let (mut test_queue, mut waiting) = test_queue();
         test_queue.deadline = Duration::from_mins(1);
         let outcome = test_queue.ask_until(7, async {}).await;
-        assert!(matches!(outcome, Err(CallError::Busy { .. })), "{outcome:?}");
+        assert_matches!(outcome, Err(CallError::Busy { .. }));
         let queued = waiting.recv().await.expect("it is still in the queue");
         assert!(queued.taken.load(Ordering::Acquire), "and will not be sent");
 
         let send = async { waiting.recv().await.expect("it is in the queue").taken.store(true, Ordering::Release) };
         let outcome = test_queue.ask_until(8, send).await;
-        assert!(matches!(outcome, Err(CallError::TimedOut { .. })), "{outcome:?}");
+        assert_matches!(outcome, Err(CallError::TimedOut { .. }));
     }
 
     #[tokio::test]
@@ -368,6 +369,6 @@ mod tests {
         assert!(futures::poll!(&mut asking).is_pending());
         drop(waiting.recv().await);
         let outcome = asking.await;
-        assert!(matches!(&outcome, Err(error @ CallError::Broken { .. }) if !error.definite()), "{outcome:?}");
+        assert_matches!(&outcome, Err(error @ CallError::Broken { .. }) if !error.definite());
     }
 }

@@ -14,11 +14,12 @@ pub use status::{CertificateFault, CertificateStatus};
 use crate::clock;
 use cluster::CertificateFiles;
 use pair::{Defect, Pair};
+use parking_lot::{Mutex, MutexGuard};
 use rustls::ServerConfig;
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::{fmt, fs};
 use web_client::cryptography;
 
@@ -191,7 +192,7 @@ impl Certificate {
     }
 
     fn current(&self) -> MutexGuard<'_, Current> {
-        self.current.lock().unwrap_or_else(PoisonError::into_inner)
+        self.current.lock()
     }
 
     /// Returns the TLS configuration of a server that presents this certificate to all clients.

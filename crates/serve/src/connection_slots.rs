@@ -6,13 +6,14 @@ use crate::SharedAddresses;
 use crate::forwarded::network;
 use crate::head_timeout::Phase;
 use actix_web::HttpRequest;
+use parking_lot::{Mutex, MutexGuard};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::cell::Cell;
 use std::collections::HashMap;
 use std::net::IpAddr;
 use std::rc::Rc;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// Maximum connections of one visitor. Half of them may be pages with live updates.
 const MAX_PER_VISITOR: usize = 400;
@@ -97,7 +98,7 @@ impl ConnectionSlots {
     }
 
     fn by_visitor(&self) -> MutexGuard<'_, HashMap<IpAddr, usize>> {
-        self.by_visitor.lock().unwrap_or_else(PoisonError::into_inner)
+        self.by_visitor.lock()
     }
 }
 

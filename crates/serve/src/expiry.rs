@@ -13,8 +13,9 @@ use actix_web::http::header::HeaderMap;
 use actix_web::{HttpRequest, web};
 use cluster::ReplicaName;
 use domain::{Problem, ProblemKind, timeouts};
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// When a request was sent and how long it is valid: `81200+1500`, both in milliseconds, the first as the receiver's uptime.
@@ -99,17 +100,17 @@ impl Uptimes {
     /// Stores the uptime that `replica` reported in a response that has arrived.
     pub(crate) fn heard(&self, replica: &ReplicaName, uptime_ms: u64) {
         let heard = Heard { uptime_ms, at: Instant::now() };
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(replica.clone(), heard);
+        self.0.lock().insert(replica.clone(), heard);
     }
 
     pub(crate) fn knows(&self, replica: &ReplicaName) -> bool {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).contains_key(replica)
+        self.0.lock().contains_key(replica)
     }
 
     /// Returns the header for a request to `replica` that is sent now with this timeout, or `None` if its uptime is unknown.
     pub(crate) fn header(&self, replica: &ReplicaName, timeout: Duration) -> Option<String> {
         let lasts = deadline().map_or(timeout, |end| end.saturating_duration_since(Instant::now()).min(timeout));
-        let heard = *self.0.lock().unwrap_or_else(PoisonError::into_inner).get(replica)?;
+        let heard = *self.0.lock().get(replica)?;
         Some(format!("{}+{}", heard.uptime_ms.saturating_add(millis(heard.at.elapsed())), millis(lasts)))
     }
 }

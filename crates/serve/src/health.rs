@@ -16,12 +16,13 @@ use crate::reply::Refusal;
 use crate::{Caller, telemetry};
 use actix_web::{HttpRequest, HttpResponse, web};
 use cluster::{Member, ReplicaName, Roster, Secrets};
+use parking_lot::Mutex;
 use rustix::io::Errno;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
@@ -132,7 +133,7 @@ impl Readiness {
     /// Makes the replica not ready until `topic` is released. `message` is one sentence for operators.
     pub fn hold(&self, topic: &'static str, message: impl Into<String>) {
         let message = message.into();
-        let before = lock(&self.0.held).insert(topic, message.clone());
+        let before = self.0.held.lock().insert(topic, message.clone());
         if before.is_none() {
             tracing::info!(topic, why = message, "not ready for traffic");
         }
@@ -152,7 +153,7 @@ impl Readiness {
 
     /// Releases `topic`, if it is held.
     pub fn release(&self, topic: &'static str) {
-        let mut held = lock(&self.0.held);
+        let mut held = self.0.held.lock();
         let released = held.remove(topic).is_some();
         let ready = held.is_empty();
         drop(held);
@@ -163,37 +164,37 @@ impl Readiness {
 
     /// Whether no topic is held.
     pub fn is_ready(&self) -> bool {
-        lock(&self.0.held).is_empty()
+        self.0.held.lock().is_empty()
     }
 
     /// Returns why the replica is not ready, by topic; empty if it is.
     pub fn reasons(&self) -> Vec<Reason> {
-        let held = lock(&self.0.held);
+        let held = self.0.held.lock();
         held.iter().map(|(topic, message)| Reason { topic: (*topic).to_owned(), message: message.clone() }).collect()
     }
 
     /// Sets the function that returns the tier's part of `/readyz`.
     pub fn set_detail(&self, detail: Detail) {
-        *lock(&self.0.detail) = Some(detail);
+        *self.0.detail.lock() = Some(detail);
     }
 
     /// Sets the list of replicas whose digest `/readyz` shows.
     pub fn set_roster(&self, roster: &Roster) {
-        *lock(&self.0.roster) = roster.digest();
+        *self.0.roster.lock() = roster.digest();
     }
 
     /// Measures the space for the replica's data from now on.
     pub fn watch_disk(&self, probe: DiskProbe) {
         self.check_regularly("disk", move |inner| {
-            let previous = *lock(&inner.disk);
+            let previous = *inner.disk.lock();
             let status = probe.measure(previous);
-            *lock(&inner.disk) = status;
+            *inner.disk.lock() = status;
         });
     }
 
     /// Returns the last measurement of [`Self::watch_disk`].
     pub fn disk(&self) -> Option<DiskStatus> {
-        *lock(&self.0.disk)
+        *self.0.disk.lock()
     }
 
     /// Reads the certificate's files again from now on.
@@ -201,23 +202,23 @@ impl Readiness {
         certificate.warn_if_invalid(clock::now_ms());
         self.check_regularly("certificate", move |inner| {
             certificate.refresh(clock::now_ms());
-            *lock(&inner.certificate) = Some(certificate.status());
+            *inner.certificate.lock() = Some(certificate.status());
         });
     }
 
     /// Returns the state of the certificate for customers, if the server has one.
     pub fn certificate(&self) -> Option<CertificateStatus> {
-        *lock(&self.0.certificate)
+        *self.0.certificate.lock()
     }
 
     pub(crate) fn watch_connections(&self, slots: Arc<ConnectionSlots>) {
-        *lock(&self.0.connections) = Some(slots);
+        *self.0.connections.lock() = Some(slots);
     }
 
     /// Whether the server can't accept connections: it has too many, or the process can't open another file.
     pub fn is_out_of_connections(&self) -> bool {
         let lacks_files = |error| matches!(Errno::from_io_error(&error), Some(Errno::MFILE | Errno::NFILE));
-        lock(&self.0.connections).as_ref().is_some_and(|slots| slots.is_exhausted())
+        self.0.connections.lock().as_ref().is_some_and(|slots| slots.is_exhausted())
             || File::open("/").is_err_and(lacks_files)
     }
 
@@ -246,12 +247,12 @@ impl Readiness {
     fn state(&self, secrets: &Secrets) -> Ready {
         let reasons = self.reasons();
         // The tier's function must run without this lock, because it may call methods that take it.
-        let detail = lock(&self.0.detail).clone();
+        let detail = self.0.detail.lock().clone();
         Ready {
             ready: reasons.is_empty(),
             replica: self.0.replica.to_string(),
             cluster: secrets.cluster.to_string(),
-            roster: lock(&self.0.roster).clone(),
+            roster: self.0.roster.lock().clone(),
             uptime_ms: self.uptime_ms(),
             reasons,
             disk: self.disk(),
@@ -270,10 +271,6 @@ impl fmt::Debug for Readiness {
 }
 
 /// Ignores poisoning: each change is one step, so a panic leaves the data valid.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 /// The media type of `/metrics`, the text format of Prometheus.
 pub const METRICS: &str = "text/plain; version=0.0.4; charset=utf-8";
 

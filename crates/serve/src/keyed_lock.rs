@@ -1,7 +1,8 @@
 //! Runs operations with the same key one after the other, so that a later one finds the result of the first.
 
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Arc;
 
 type KeyLocks<K> = BTreeMap<K, Arc<tokio::sync::Mutex<()>>>;
 
@@ -39,7 +40,7 @@ impl<K: Ord + Clone> KeyedLock<K> {
     }
 
     fn key_locks(&self) -> MutexGuard<'_, KeyLocks<K>> {
-        self.0.lock().expect("nothing panics while it holds the lock")
+        self.0.lock()
     }
 }
 

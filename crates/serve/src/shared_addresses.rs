@@ -8,12 +8,13 @@ use crate::connection_slots::Connection;
 use crate::forwarded::{Source, source};
 use actix_web::HttpRequest;
 use cluster::TrustedProxies;
+use parking_lot::Mutex;
 use std::collections::VecDeque;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::rc::Rc;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// Maximum proxies that are remembered without being in `trusted_proxies`.
 const MAX_NOTICED: usize = 64;
@@ -86,19 +87,15 @@ impl SharedAddresses {
         [Ipv4Addr::LOCALHOST.into(), IpAddr::from(Ipv6Addr::LOCALHOST)].contains(&ip)
             || self.trusted.contains(ip)
             || self.gateways.contains(&ip)
-            || self.noticed().contains(&ip)
+            || self.noticed.lock().contains(&ip)
     }
 
     fn notice(&self, proxy: IpAddr) {
-        let mut noticed = self.noticed();
+        let mut noticed = self.noticed.lock();
         if !noticed.contains(&proxy) {
             noticed.push_front(proxy);
             noticed.truncate(MAX_NOTICED);
         }
-    }
-
-    fn noticed(&self) -> MutexGuard<'_, VecDeque<IpAddr>> {
-        self.noticed.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -9,7 +9,8 @@ use cluster::{Member, ReplicaName};
 use domain::handover::HandoverStatus;
 use domain::{Problem, ProblemKind};
 use futures::future::join_all;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use parking_lot::Mutex;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// Time after a handover in which callers may still go to the wrong catalog, and retry.
@@ -62,7 +63,7 @@ impl CatalogRouter {
 
     /// Records probes that were made elsewhere.
     pub fn remember(&self, view: Vec<Seen>) {
-        *self.last_view() = view;
+        *self.last_view.lock() = view;
     }
 
     /// Sends a request to `home` or to its stand-in, and returns the catalog that answered. The request has to be safe to repeat.
@@ -146,11 +147,11 @@ impl CatalogRouter {
     /// Asks the last known stand-in whether it still is one. The home's machine may be off, which would take a timeout to find
     /// out. Or the home may be back and still catching up, and would answer from old data.
     async fn first_target(&self, home: &Member) -> Target {
-        let stand_in = stand_in_for(&self.last_view(), home.name.as_str()).cloned();
+        let stand_in = stand_in_for(&self.last_view.lock(), home.name.as_str()).cloned();
         let Some(stand_in) = stand_in else { return Target::new(home, &[]) };
         let seen = Fleet::look_at(&self.caller, &stand_in).await;
         let target = Target::new(home, std::slice::from_ref(&seen));
-        if let Some(last) = self.last_view().iter_mut().find(|last| last.member == stand_in) {
+        if let Some(last) = self.last_view.lock().iter_mut().find(|last| last.member == stand_in) {
             *last = seen;
         }
         target
@@ -161,10 +162,6 @@ impl CatalogRouter {
         let view = join_all(self.catalogs.iter().map(|member| Fleet::look_at(&self.caller, member))).await;
         self.remember(view.clone());
         view
-    }
-
-    fn last_view(&self) -> MutexGuard<'_, Vec<Seen>> {
-        self.last_view.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

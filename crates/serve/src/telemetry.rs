@@ -169,9 +169,10 @@ where
 pub(crate) mod tests {
     use super::{DEFAULT_FILTER, resident_kilobytes, subscriber};
     use crate::request_id;
+    use parking_lot::Mutex;
     use serde_json::Value;
     use std::io;
-    use std::sync::{Arc, Mutex, OnceLock};
+    use std::sync::{Arc, OnceLock};
     use tracing::Dispatch;
     use tracing::subscriber::DefaultGuard;
     use tracing_subscriber::EnvFilter;
@@ -181,7 +182,7 @@ pub(crate) mod tests {
 
     impl io::Write for LogBuffer {
         fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-            self.0.lock().expect("no writer has panicked").write(bytes)
+            self.0.lock().write(bytes)
         }
 
         fn flush(&mut self) -> io::Result<()> {
@@ -207,7 +208,7 @@ pub(crate) mod tests {
         }
 
         pub(crate) fn lines(&self) -> Vec<Value> {
-            let bytes = self.buffer.0.lock().expect("no writer has panicked").clone();
+            let bytes = self.buffer.0.lock().clone();
             let text = String::from_utf8(bytes).expect("log lines are text");
             text.lines().map(|line| serde_json::from_str(line).expect("every line is JSON")).collect()
         }

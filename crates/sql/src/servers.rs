@@ -259,6 +259,7 @@ impl Server {
 #[cfg(test)]
 mod tests {
     use super::{BadAddress, Servers};
+    use std::assert_matches;
 
     #[test]
     fn an_address_names_one_server_or_several_and_is_shown_without_its_password() {
@@ -270,6 +271,6 @@ mod tests {
         {
             assert_eq!(read(wrong), Err(BadAddress::Form), "{wrong:?}");
         }
-        assert!(matches!(read("postgres://db:port/books"), Err(BadAddress::Part(_))));
+        assert_matches!(read("postgres://db:port/books"), Err(BadAddress::Part(_)));
     }
 }

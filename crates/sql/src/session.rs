@@ -4,10 +4,11 @@
 //! only computes for longer, as in an import, sends heartbeats.
 
 use crate::{Error, Result};
+use parking_lot::Mutex;
 use sqlx::Connection as _;
 use sqlx::postgres::PgConnection;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::runtime::Runtime;
 
@@ -49,7 +50,7 @@ impl Session {
 
     /// Runs `work` with the connection, and waits for it.
     pub(crate) fn run<T>(&self, work: impl AsyncFnOnce(&mut PgConnection) -> T) -> T {
-        let mut state = self.state();
+        let mut state = self.state.lock();
         let result = self.runtime().block_on(work(&mut state.connection));
         state.last_statement = Instant::now();
         result
@@ -67,16 +68,16 @@ impl Session {
             thread.map_err(|error| Error::NoServer(format!("this process can't start a thread: {error}")))?;
             self.has_heartbeat.store(true, Ordering::Relaxed);
         }
-        self.state().in_transaction = true;
+        self.state.lock().in_transaction = true;
         Ok(())
     }
 
     pub(crate) fn end_transaction(&self) {
-        self.state().in_transaction = false;
+        self.state.lock().in_transaction = false;
     }
 
     fn send_heartbeat(&self) {
-        let Ok(mut state) = self.state.try_lock() else { return };
+        let Some(mut state) = self.state.try_lock() else { return };
         if state.in_transaction && (HEARTBEAT_INTERVAL..MAX_COMPUTATION).contains(&state.last_statement.elapsed()) {
             // After a failure, the next statement fails too.
             drop(
@@ -84,10 +85,6 @@ impl Session {
                     .block_on(async { tokio::time::timeout(HEARTBEAT_TIMEOUT, state.connection.ping()).await }),
             );
         }
-    }
-
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn runtime(&self) -> &Runtime {

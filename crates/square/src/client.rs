@@ -141,6 +141,7 @@ fn read_response<T: DeserializeOwned>(status: StatusCode, body: &[u8]) -> Result
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn only_a_response_without_errors_has_orders() {
@@ -150,7 +151,7 @@ mod tests {
         };
         assert_eq!(read(200, "{}"), Ok(0));
         assert_eq!(read(200, r#"{"errors":[{"code":"NEW"}],"orders":[]}"#), Err(SquareError::Unreadable("NEW".into())));
-        assert!(matches!(read(200, "<html>"), Err(SquareError::Unreadable(_))));
+        assert_matches!(read(200, "<html>"), Err(SquareError::Unreadable(_)));
         assert_eq!(read(401, r#"{"errors":[{"code":"ACCESS_TOKEN_REVOKED"}]}"#), Err(SquareError::Token));
         assert_eq!(read(403, "<html>"), Err(SquareError::Unavailable("status 403".into())), "a proxy");
     }

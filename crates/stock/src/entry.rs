@@ -338,6 +338,7 @@ impl Op {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn an_entry_of_before_is_read_and_is_written_again_as_it_was() {
@@ -352,7 +353,7 @@ mod tests {
     fn a_cancellation_without_a_remainder_is_of_the_whole_line() {
         let old = r#"{"op":"cancelline","order":"00000000-0000-0000-0000-000000000007","item":1,"at_ms":5}"#;
         let op: Op = serde_json::from_str(old).expect("the old format parses");
-        assert!(matches!(op, Op::CancelLine { remaining: 0, .. }), "{op:?}");
+        assert_matches!(op, Op::CancelLine { remaining: 0, .. });
         assert_eq!(serde_json::to_string(&op).expect("JSON"), old);
     }
 

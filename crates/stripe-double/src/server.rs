@@ -10,12 +10,13 @@ use actix_web::http::StatusCode;
 use actix_web::web::{self, Bytes, Data};
 use actix_web::{App, HttpRequest, HttpResponse, HttpServer, rt};
 use base64::Engine as _;
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::BTreeMap;
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 use std::pin::Pin;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
+use std::sync::{Arc, mpsc};
 use std::task::{Context, Poll};
 use std::thread::JoinHandle;
 use std::time::Duration;
@@ -37,7 +38,7 @@ pub(crate) struct Shared {
 impl Shared {
     /// Locks the state, and brings it to the present.
     pub(crate) fn api(&self) -> MutexGuard<'_, Api> {
-        let mut api = self.api.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut api = self.api.lock();
         api.ledger.set_time(self.clock.now_ms());
         api
     }

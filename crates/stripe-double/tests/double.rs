@@ -3,6 +3,7 @@
 use reqwest::header::HeaderMap;
 use reqwest::{Client, RequestBuilder};
 use serde_json::{Value, json};
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use stripe_double::{Double, Fault, KEY, OTHER_ACCOUNT_KEY, Operation, READ_ONLY_KEY, SPARE_KEY, SessionState, Times};
@@ -319,5 +320,5 @@ fn a_double_needs_no_runtime_and_stops_when_dropped() {
     connection.set_read_timeout(Some(Duration::from_secs(4))).expect("a timeout");
     drop(double);
     let end = std::io::Read::read(&mut connection, &mut [0]).map_err(|error| error.kind());
-    assert!(matches!(end, Ok(0) | Err(std::io::ErrorKind::ConnectionReset)), "{end:?}");
+    assert_matches!(end, Ok(0) | Err(std::io::ErrorKind::ConnectionReset));
 }

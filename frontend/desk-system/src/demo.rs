@@ -93,7 +93,7 @@ async fn control_replica(
     if cause.is_some() && fleet.is_gone(&name) {
         return Ok(page);
     }
-    system.events().expect_outage(name.as_str(), cause.unwrap_or_default());
+    system.events.lock().expect_outage(name.as_str(), cause.unwrap_or_default());
     // The command goes on without this request: a catalog that starts may have to wait for its peer.
     let result = timeout(MAX_WAIT, tokio::spawn(run(command, name.clone()))).await;
     let has_effect = match cause {
@@ -103,7 +103,7 @@ async fn control_replica(
     match result {
         // The second command of a double click fails, because the first one has done the work.
         Ok(Ok(Err(problem))) if !has_effect => {
-            system.events().expect_outage(name.as_str(), Cause::Unknown);
+            system.events.lock().expect_outage(name.as_str(), Cause::Unknown);
             Err(problem.into())
         }
         _ => Ok(page),
@@ -143,7 +143,7 @@ async fn switch_traffic(
             (tokio::fs::write(&demo.pause_file, "").await, EventKind::TrafficStop)
         };
         result.map_err(|error| Problem::definite(500, ProblemKind::Internal, error.to_string()))?;
-        system.events().add(clock::steady_ms(), "", event);
+        system.events.lock().add(clock::steady_ms(), "", event);
     }
     Ok(see_other("/desk#traffic"))
 }

@@ -18,12 +18,13 @@ pub use routes::endpoints;
 use actix_web::web::Data;
 use desk::access::Desk;
 use events::{Event, EventLog, Purchases, Sighting};
+use parking_lot::{Mutex, MutexGuard};
 use serve::endpoint::Endpoint;
 use serve::recent::Responses;
 use serve::stand_in::stand_in_for;
 use serve::{Seen, State, clock, task};
 use shop::Shop;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use tier_clients::Clients;
 use trail::Trails;
@@ -79,10 +80,6 @@ impl System {
         }
     }
 
-    fn events(&self) -> MutexGuard<'_, EventLog> {
-        self.events.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Returns the events up to this moment, the newest first.
     fn look_for_events(&self) -> Vec<Event> {
         self.observe().latest()
@@ -90,7 +87,7 @@ impl System {
 
     fn observe(&self) -> MutexGuard<'_, EventLog> {
         // The lock comes first, so that sightings reach the log in the order in which they were made.
-        let mut events = self.events();
+        let mut events = self.events.lock();
         let Clients { catalogs, orders, objects, .. } = &self.clients;
         let view = [catalogs.fleet().view(), orders.fleet().view(), objects.fleet().view()];
         let view: Vec<Seen> = view.into_iter().flatten().filter(|seen| seen.state != State::Unknown).collect();

@@ -100,7 +100,7 @@ mod tests {
         let rights = Rights::drawn(vec![holder("catalogA", 30), holder("catalogB", 10), holder("catalogC", 0)]);
         let lengths: Vec<u32> = rights.bars.iter().map(|bar| bar.length).collect();
         assert_eq!(lengths, [300, 100, 0]);
-        assert!(rights.bars.windows(2).all(|pair| pair[0].top + ROW.1 < pair[1].top), "none stands on another");
+        assert!(rights.bars.array_windows().all(|[a, b]| a.top + ROW.1 < b.top), "none stands on another");
         assert!(rights.words.starts_with("catalogA may sell 30 alone; catalogB"), "{}", rights.words);
         assert_eq!(Rights::drawn(vec![holder("a", u64::MAX)]).bars[0].length, 300);
         assert_eq!(Rights::drawn(Vec::new()).height, 0);

@@ -4,9 +4,9 @@
 //! Times are those of the polls, so a catalog may have received a write up to one poll earlier. Of the writes of one catalog
 //! within a second, only the last is followed. Otherwise the trails of a busy shop would disappear before an operator saw them.
 
+use parking_lot::Mutex;
 use serve::{Seen, State};
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{Mutex, PoisonError};
 use wire::readiness::JournalDetail;
 
 /// Number of writes that are kept.
@@ -76,7 +76,7 @@ impl Trails {
     /// Records the catalogs' reports at `now_ms`.
     pub(crate) fn look(&self, now_ms: u64, seen: &[Seen]) {
         let reports: Vec<Report<'_>> = seen.iter().filter_map(Report::from_seen).collect();
-        let inner = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let inner = &mut *self.0.lock();
         for one in &reports {
             for (actor, seq) in &one.heads {
                 let writer = reports.iter().find(|other| other.actor.as_ref() == Some(actor)).map(|other| other.name);
@@ -93,7 +93,7 @@ impl Trails {
 
     /// Returns the latest writes, the newest first.
     pub(crate) fn latest(&self) -> Vec<Trail> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).trails.iter().rev().cloned().collect()
+        self.0.lock().trails.iter().rev().cloned().collect()
     }
 }
 
@@ -197,7 +197,7 @@ mod tests {
         }
         let moments: Vec<u64> = trails.latest().iter().map(|trail| trail.at_ms).collect();
         assert_eq!(moments.len(), MAX_TRAILS);
-        assert!(moments.windows(2).all(|pair| pair[0] == pair[1] + SHARED_TRAIL_MS), "{moments:?}");
+        assert!(moments.array_windows().all(|[a, b]| *a == b + SHARED_TRAIL_MS), "{moments:?}");
         assert!(trails.latest().iter().all(|trail| trail.had_ms["catalogB"] == trail.at_ms));
         trails.look(20_050, &both(201, 200, 7, 7));
         let latest = &trails.latest()[0];

@@ -3,8 +3,9 @@
 
 use crdt::Actor;
 use moka::sync::Cache;
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use uuid::Uuid;
 
@@ -32,7 +33,7 @@ impl Presence {
     /// Records a poll at `now_ms` by the browser that writes as `actor`. Returns how many others polled within the last minute.
     pub(super) fn asks(&self, list: Uuid, actor: Actor, now_ms: u64) -> usize {
         let polls = self.0.get_with(list, Polls::default);
-        let polls = &mut *polls.lock().unwrap_or_else(PoisonError::into_inner);
+        let polls = &mut *polls.lock();
         polls.retain(|_, at_ms| now_ms.saturating_sub(*at_ms) < BROWSER_TTL_MS);
         if polls.len() < MAX_BROWSERS || polls.contains_key(&actor) {
             polls.insert(actor, now_ms);

@@ -69,6 +69,7 @@ pub(super) fn answer(map: &CounterMap, request: &ListSync, taken: bool, context:
 mod tests {
     use super::*;
     use crdt::{Actor, VersionVector};
+    use std::assert_matches;
 
     const NOW: u64 = 1_700_000_000_000;
     const MINE: Actor = Actor::from_bits(1 << 127);
@@ -122,12 +123,10 @@ mod tests {
         let mut forged = base.clone();
         forged.add(FRONTEND, "emma", 1).expect("an edit");
         let theirs = sync_request(MINE, &base, &forged);
-        assert!(matches!(check(&theirs, NOW), Err(SyncError::Actor(error)) if error.starts_with("delta")));
+        assert_matches!(check(&theirs, NOW), Err(SyncError::Actor(error)) if error.starts_with("delta"));
         forged.add(MINE, "emma", 1).expect("an edit");
         assert!(check(&sync_request(MINE, &base, &forged), NOW).is_err(), "not beside own ones either");
-        assert!(
-            matches!(check(&sync_request(FRONTEND, &base, &forged), NOW), Err(SyncError::Actor(error)) if error.starts_with("actor"))
-        );
+        assert_matches!(check(&sync_request(FRONTEND, &base, &forged), NOW), Err(SyncError::Actor(error)) if error.starts_with("actor"));
     }
 
     #[test]

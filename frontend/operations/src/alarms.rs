@@ -32,11 +32,12 @@ use cluster::{AlarmSettings, Member};
 use exchange::{LocalStatus, RecordFile};
 use fault::{Fault, Translations};
 use observation::{Observation, Replica};
+use parking_lot::{Mutex, MutexGuard};
 use record::{Channel, Record};
 use serve::stand_in::stand_in_for;
 use serve::{Readiness, Seen, clock, task};
 use shop::Shop;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use text::Texts;
 use tier_clients::Clients;
@@ -347,7 +348,7 @@ impl Alarms {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.state.lock()
     }
 }
 

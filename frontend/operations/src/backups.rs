@@ -24,12 +24,13 @@ use cluster::{BackupSettings, Member, ReplicaName};
 use domain::Problem;
 use futures::future::join_all;
 use http::BackupRequest;
+use parking_lot::{Mutex, MutexGuard};
 use serve::{clock, task};
 use settings::Setting;
 use shop::Shop;
 use state::{DiskState, State};
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::Notify;
 use tokio::task::JoinHandle;
@@ -225,7 +226,7 @@ impl Backups {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.state.lock()
     }
 
     /// Returns the settings of `env.cfg`, with all keys that encrypt backups. Without that file, no backup can be made.

@@ -23,6 +23,7 @@ use futures::future::join_all;
 use offsite::job::{Job, OffsiteDetail, Outcome};
 use offsite::records::{Backlog, Records};
 use offsite::{Bucket, names};
+use parking_lot::{Mutex, MutexGuard};
 use serve::endpoint::{Endpoint, internal};
 use serve::{Insider, clock, idle};
 use settings::Setting;
@@ -30,7 +31,7 @@ use settings::checklist::Mark;
 use shop::Shop;
 use shop::admin::checklist_marks::add_mark;
 use std::convert::Infallible;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use text::Texts;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
@@ -329,7 +330,7 @@ impl OffsiteCopy {
     }
 
     fn lock(&self) -> MutexGuard<'_, Report> {
-        self.report.lock().unwrap_or_else(PoisonError::into_inner)
+        self.report.lock()
     }
 }
 

@@ -10,11 +10,12 @@ use crate::slots::Slots;
 use crate::{EditRefusal, Page, PageForm, PageId, Site};
 use domain::Problem;
 use futures::{StreamExt as _, stream};
+use parking_lot::Mutex;
 use serve::clock;
 use settings::{Setting, SettingsStore, ShopSettings};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use store::{Contents, Kind, ObjectsError, Store, StoreError, Table};
 use tier_clients::catalogs::Catalogs;
@@ -140,15 +141,11 @@ impl PageStore {
         Self { store: store.clone(), index, catalogs, settings, preview_secret, state: Mutex::default() }
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// The last known pages. It asks no other tier.
     pub fn current(&self) -> Arc<Site> {
         let settings = self.settings.current();
         let sources = [Setting::Picks, Setting::About].map(|setting| settings.text(setting));
-        let mut state = self.state();
+        let mut state = self.state.lock();
         if let Some((site, _)) = state.site.as_ref().filter(|(_, used)| *used == sources) {
             return Arc::clone(site);
         }
@@ -159,7 +156,7 @@ impl PageStore {
 
     /// Whether the pages have been read at least once, so that a missing one does not exist.
     pub fn is_loaded(&self) -> bool {
-        self.store.is_none() || self.state().is_loaded
+        self.store.is_none() || self.state.lock().is_loaded
     }
 
     /// The pages as they are now, for staff.
@@ -185,15 +182,15 @@ impl PageStore {
     /// Reads what has changed. The last state stays if that fails.
     pub async fn refresh(&self) -> Result<(), ObjectsError> {
         let index = if self.store.is_none() { Err(ObjectsError::None) } else { self.index.read().await };
-        self.state().update_index(&self.index);
+        self.state.lock().update_index(&self.index);
         // The sample pages are not stored, so a new shop shows them before its cart replicas answer.
         self.check_samples().await;
         let index = index?;
-        let outdated = self.state().outdated_pages();
+        let outdated = self.state.lock().outdated_pages();
         let reads = stream::iter(outdated).map(|(id, edits)| self.read_page(id, edits));
         let results: Vec<_> = reads.buffer_unordered(CONCURRENT_READS).collect().await;
         results.into_iter().collect::<Result<(), _>>()?;
-        let mut state = self.state();
+        let mut state = self.state.lock();
         if !state.is_loaded && (index.is_certain() || index.exists()) {
             (state.is_loaded, state.site) = (true, None);
         }
@@ -208,18 +205,18 @@ impl PageStore {
             page: Arc::new(Page::new(id.clone(), Slots::default())),
             reading: None,
         };
-        self.state().pages.entry(id.clone()).or_insert_with(empty).table.clone()
+        self.state.lock().pages.entry(id.clone()).or_insert_with(empty).table.clone()
     }
 
     async fn read_page(&self, id: PageId, edits: i64) -> Result<(), ObjectsError> {
         let is_certain = self.table(&id).read().await?.is_certain();
-        self.state().update_page(&id, is_certain.then(|| Reading { at: Instant::now(), edits }));
+        self.state.lock().update_page(&id, is_certain.then(|| Reading { at: Instant::now(), edits }));
         Ok(())
     }
 
     async fn check_samples(&self) {
         let (known, edits) = {
-            let state = self.state();
+            let state = self.state.lock();
             (state.samples, state.index.count(&SAMPLE_CHANGES, ""))
         };
         let is_current = |(has_samples, reading): (bool, Reading)| {
@@ -229,7 +226,7 @@ impl PageStore {
             && !self.catalogs.fleet().ready().is_empty()
             && let Ok(counts) = self.catalogs.samples().await
         {
-            let mut state = self.state();
+            let mut state = self.state.lock();
             state.samples = Some((counts.on_sale >= MIN_SAMPLES, Reading { at: Instant::now(), edits }));
             state.site = None;
         }
@@ -237,7 +234,7 @@ impl PageStore {
 
     /// Makes all frontends count the sample books again. If that fails, they do so a few minutes later.
     pub async fn recount_samples(&self) {
-        self.state().samples = None;
+        self.state.lock().samples = None;
         drop(self.change_index(|index| index.increment(&SAMPLE_CHANGES, "")).await);
         self.check_samples().await;
     }
@@ -257,7 +254,7 @@ impl PageStore {
             Ok(changes_field)
         };
         let changes_field = self.table(id).try_change(save).await?;
-        self.state().update_page(id, None);
+        self.state.lock().update_page(id, None);
         self.change_index(|index| index.increment(&EDITS, &id.to_string())).await?;
         if let Err(error) = self.forget_old_deleted_pages().await {
             tracing::debug!(?error, "an old deleted page is kept for now");
@@ -291,7 +288,7 @@ impl PageStore {
 
     async fn change_index<T>(&self, change: impl FnOnce(&mut store::Edit) -> T) -> Result<(), StoreError> {
         self.index.change(change).await?;
-        self.state().update_index(&self.index);
+        self.state.lock().update_index(&self.index);
         Ok(())
     }
 

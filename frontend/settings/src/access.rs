@@ -4,10 +4,10 @@
 //! file, and a restart during such an outage doesn't open the shop to everyone.
 
 use crate::{EVERYONE, Setting, SettingTexts, ShopSettings};
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serve::ShopUrl;
 use std::path::PathBuf;
-use std::sync::{Mutex, PoisonError};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Access {
@@ -53,12 +53,12 @@ impl AccessFile {
 
     /// Returns `None` if this frontend has never read the settings.
     pub(crate) fn content(&self) -> Option<Access> {
-        *self.stored.lock().unwrap_or_else(PoisonError::into_inner)
+        *self.stored.lock()
     }
 
     /// Writes the file if it differs. After a failure, the next call tries again.
     pub(crate) fn update(&self, access: Access) {
-        let mut stored = self.stored.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut stored = self.stored.lock();
         if *stored == Some(access) {
             return;
         }

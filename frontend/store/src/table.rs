@@ -5,9 +5,10 @@ use crate::shard::{self, Shard, Writes};
 use crate::{Contents, Edit, Kind, Store, StoreError};
 use crdt::{CounterMap, Object};
 use futures::future::try_join_all;
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tier_clients::objects::{Objects, ObjectsError, counters};
 use wire::cart::Key;
@@ -79,7 +80,7 @@ impl Table {
     /// `timeout`.
     pub async fn recent(&self, max_age: Duration, timeout: Duration) -> Contents {
         for shard in &self.shards {
-            let polled_at = || shard.polled_at.lock().unwrap_or_else(PoisonError::into_inner);
+            let polled_at = || shard.polled_at.lock();
             if polled_at().is_none_or(|at| at.elapsed() >= max_age) {
                 drop(tokio::time::timeout(timeout, shard.read()).await);
                 *polled_at() = Some(Instant::now());
@@ -145,7 +146,7 @@ struct StoredShard {
 
 impl StoredShard {
     fn known(&self) -> MutexGuard<'_, Arc<Shard>> {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner)
+        self.known.lock()
     }
 
     fn key(&self, position: usize) -> Result<Key, ObjectsError> {

@@ -149,12 +149,12 @@ async fn a_frontend_that_starts_during_a_deletion_leaves_no_address_behind() {
     let request = stage.request(Method::POST, "/account/delete").header("Cookie", &browser.cookie).form(&form);
 
     // The deletion removes the reference first. While it waits for the account's object, the new frontend writes the reference again.
-    *stage.world.paused_object.lock().expect("no panic") = Some(account_key(&stage, "Ada@example.org"));
+    *stage.world.paused_object.lock() = Some(account_key(&stage, "Ada@example.org"));
     let deletion = tokio::spawn(Stage::send(request.header("Sec-Fetch-Site", "same-origin")));
     stage.eventually(async || stage.world.account_objects() == 1).await;
     stage.add_frontend("frontendB", CacheMode::Join).await;
     stage.eventually(async || stage.world.account_objects() == 2).await;
-    *stage.world.paused_object.lock().expect("no panic") = None;
+    *stage.world.paused_object.lock() = None;
 
     assert_eq!(deletion.await.expect("no panic").status, 303);
     stage.eventually(async || stage.world.account_objects() == 0).await;

@@ -82,7 +82,7 @@ async fn fewer_copies_can_be_taken_at_the_checkout() {
     stage.world.refuse(Refused::Short { lines: vec![short] });
     let refused = orders(&mut browser, TWO_COPIES, &page, &[]).await;
     assert!(refused.status == 409 && refused.body.contains("Only 1 left."), "{refused:?}");
-    stage.world.refusals.lock().expect("no panic").clear();
+    stage.world.refusals.lock().clear();
     let one = orders(&mut browser, TWO_COPIES, &refused, &[("mend", "1 1")]).await;
     for words in ["action=\"/checkout?book=1&#38;quantity=1\"", "Place order (€10.00 to pay)", "Ann Lee"] {
         assert!(one.body.contains(words), "{words}: {}", one.body);

@@ -138,7 +138,7 @@ async fn a_bad_purchase_names_what_is_wrong_and_buys_nothing() {
     let two = stage.request(Method::POST, "/buy?id=1").header("Idempotency-Key", "a").header("Idempotency-Key", "b");
     assert_eq!(Stage::send(two).await.status, 422);
     assert_eq!(stage.world.sold(1), 0);
-    assert!(stage.world.purchases.lock().expect("no panic").is_empty(), "no purchase reached an order replica");
+    assert!(stage.world.purchases.lock().is_empty(), "no purchase reached an order replica");
 }
 
 #[actix_web::test]
@@ -163,7 +163,7 @@ async fn prefetches_and_requests_from_other_sites_buy_nothing() {
     }
     let head = Stage::send(stage.request(Method::HEAD, "/buy?id=1")).await;
     assert_eq!(head.status, 405);
-    assert!(stage.world.purchases.lock().expect("no panic").is_empty());
+    assert!(stage.world.purchases.lock().is_empty());
     for site in ["same-origin", "none"] {
         let answer = Stage::send(stage.request(Method::GET, "/buy?id=1").header("Sec-Fetch-Site", site)).await;
         assert_eq!(answer.status, 200, "{site}: {answer:?}");
@@ -173,9 +173,9 @@ async fn prefetches_and_requests_from_other_sites_buy_nothing() {
 #[actix_web::test]
 async fn a_purchase_that_needs_other_replicas_is_sent_alone() {
     let stage = Stage::open().await;
-    stage.world.alone.lock().expect("no panic").insert(ItemId(1));
+    stage.world.alone.lock().insert(ItemId(1));
     assert_eq!(stage.buy(1, "k").await.status, 200);
     assert_eq!(stage.world.sold(1), 1);
-    let request_count = stage.world.purchases.lock().expect("no panic").len();
+    let request_count = stage.world.purchases.lock().len();
     assert_eq!(request_count, 1, "the same replica was asked alone");
 }

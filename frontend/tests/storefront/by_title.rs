@@ -4,6 +4,7 @@ use crate::browser::Browser;
 use crate::stage::{Answer, Stage};
 use reqwest::Method;
 use serde_json::{Value, json};
+use std::assert_matches;
 
 const FIRST: &str = "How to get a good grade in 677 in 20 minutes a day.";
 
@@ -143,7 +144,7 @@ async fn a_user_without_a_password_can_not_sign_in_until_one_is_set() {
     let given = json!({"email": "ada@example.org", "password": "correct horse"});
     for path in ["/api/v1/session", "/api/v1/accounts"] {
         let answer = elsewhere.calls(Method::POST, path, Some(given.clone())).await;
-        assert!(matches!(answer.status, 401 | 409), "{path}: {}", answer.body);
+        assert_matches!(answer.status, 401 | 409, "{path}: {}", answer.body);
     }
     let set = ada.calls(Method::PUT, "/api/v1/session/password", Some(json!({"new": "correct horse"}))).await;
     assert_eq!(set.status, 200, "{}", set.body);

@@ -214,8 +214,7 @@ async fn without_the_cart_tier_all_other_pages_work_and_the_cart_explains() {
     for name in CARTS {
         stage.world.set_mood(name, ReplicaBehaviour::Silent);
     }
-    let cart_reads =
-        || stage.world.object_reads.lock().expect("no panic").iter().filter(|key| key.kind() == "cart").count();
+    let cart_reads = || stage.world.object_reads.lock().iter().filter(|key| key.kind() == "cart").count();
     for path in ["/", "/books/1", "/topics/novels", "/find?q=xen", "/about", "/orders"] {
         let before = cart_reads();
         let page = browser.opens(path).await;
@@ -254,5 +253,5 @@ async fn a_hostile_title_is_text_in_the_cart_too() {
     }
     let odd = browser.opens("/cart?added=6&from=%2F%2Fevil.example&removed=x&copies=-1").await;
     assert!(odd.status == 200 && !odd.body.contains("\"//evil.example"), "{odd:?}");
-    assert_eq!(stage.world.books.lock().expect("no panic")[&ItemId(6)].count(), 3);
+    assert_eq!(stage.world.books.lock()[&ItemId(6)].count(), 3);
 }

@@ -133,7 +133,7 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
     }
     assert!(!refused.body.contains("#mend-2"));
     assert_ne!(refused.field("key"), page.field("key"), "a corrected basket gets a new key");
-    stage.world.refusals.lock().expect("no panic").clear();
+    stage.world.refusals.lock().clear();
     let key = refused.field("key");
     let typed = [("key", key.as_str()), ("handover", "collection"), ("name", "Ada Lovelace")];
     let correction = |change| [typed[0], typed[1], typed[2], ("mend", change)];
@@ -148,7 +148,7 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
 /// Raises the price of book 1 to €11.00.
 async fn becomes_dearer(stage: &Stage) {
     let dearer = {
-        let mut books = stage.world.books.lock().expect("no panic");
+        let mut books = stage.world.books.lock();
         let stored = books.get_mut(&ItemId(1)).expect("it is there");
         stored.cost.value = book(1, "", "", 1100, 0).cost.value;
         stored.cost.stamp.0 += 1;

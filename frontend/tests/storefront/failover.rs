@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 
 impl Stage {
     fn orders_asked_for(&self) -> BTreeSet<OrderId> {
-        self.world.purchases.lock().expect("no panic").iter().map(|(_, order)| *order).collect()
+        self.world.purchases.lock().iter().map(|(_, order)| *order).collect()
     }
 }
 

@@ -14,10 +14,10 @@ use domain::order::{ListPosition, Order, OrderState, OrdersOf, Outcome, Purchase
 use domain::sale::{Line, Refused, SaleRef, SoldLine};
 use domain::{ItemId, ItemState, Money, OrderId, OrderNumber, Part, Problem, ProblemKind, Register, Shortfall, Stamp};
 use journal::ActorId;
+use parking_lot::Mutex;
 use serde::Deserialize;
 use serve::{Insider, Refusal};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Mutex;
 use std::sync::atomic::AtomicUsize;
 
 /// The only actor of this shop.
@@ -116,11 +116,11 @@ impl World {
     }
 
     pub(crate) fn set_mood(&self, replica: &str, behaviour: ReplicaBehaviour) {
-        self.behaviours.lock().expect("no panic").insert(replica.into(), behaviour);
+        self.behaviours.lock().insert(replica.into(), behaviour);
     }
 
     fn behaviour(&self, replica: &str) -> ReplicaBehaviour {
-        self.behaviours.lock().expect("no panic").get(replica).copied().unwrap_or(ReplicaBehaviour::Well)
+        self.behaviours.lock().get(replica).copied().unwrap_or(ReplicaBehaviour::Well)
     }
 
     pub(crate) fn refuse(&self, refused: Refused) {
@@ -129,32 +129,32 @@ impl World {
             Refused::HeldElsewhere { item, .. } | Refused::NeedsPatience { item, .. } => *item,
             Refused::OtherBasket { .. } | Refused::NotNow { .. } | Refused::Unsure { .. } => ItemId(1),
         };
-        self.refusals.lock().expect("no panic").insert(item, refused);
+        self.refusals.lock().insert(item, refused);
     }
 
     pub(crate) fn orders(&self) -> usize {
-        self.orders.lock().expect("no panic").len()
+        self.orders.lock().len()
     }
 
     /// Returns the number of sold units of a book.
     pub(crate) fn sold(&self, item: u32) -> u64 {
-        let count = |books: &Mutex<BTreeMap<_, ItemState>>| books.lock().expect("no panic")[&ItemId(item)].count();
+        let count = |books: &Mutex<BTreeMap<_, ItemState>>| books.lock()[&ItemId(item)].count();
         count(&self.opening) - count(&self.books)
     }
 
     fn shown(&self, replica: &str) -> BTreeMap<ItemId, ItemState> {
         let books = if self.behaviour(replica) == ReplicaBehaviour::Lags { &self.opening } else { &self.books };
-        books.lock().expect("no panic").clone()
+        books.lock().clone()
     }
 
     pub(crate) fn has_cart(&self, replica: &str) -> bool {
-        let objects = self.objects.lock().expect("no panic");
+        let objects = self.objects.lock();
         objects.get(replica).is_some_and(|held| held.keys().any(|key| key.kind() == "cart"))
     }
 
     fn sell(&self, purchase: &Purchase) -> Outcome {
         let requested = purchase.basket.lines();
-        let mut orders = self.orders.lock().expect("no panic");
+        let mut orders = self.orders.lock();
         if let Some(receipt) = orders.get(&purchase.order) {
             let same = receipt.order.lines.iter().map(|line| (line.item, line.quantity));
             return if same.eq(requested.iter().map(|line| (line.item, line.quantity))) {
@@ -164,13 +164,13 @@ impl World {
             };
         }
         if let Some(customer) = &purchase.customer {
-            self.customers.lock().expect("no panic").insert(customer.id.to_string(), customer.sealed.clone());
+            self.customers.lock().insert(customer.id.to_string(), customer.sealed.clone());
         }
-        let refusals = self.refusals.lock().expect("no panic");
+        let refusals = self.refusals.lock();
         if let Some(refused) = requested.iter().find_map(|line| refusals.get(&line.item)) {
             return Err(refused.clone());
         }
-        let mut books = self.books.lock().expect("no panic");
+        let mut books = self.books.lock();
         let short = requested.iter().filter_map(|line| {
             let left = books.get(&line.item).map(ItemState::count);
             let short = left.is_none_or(|left| left < line.quantity.units().into());
@@ -271,7 +271,7 @@ pub(crate) fn catalog(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceCo
 
 async fn read(replica: Data<Replica>, _: Insider, ids: Json<Vec<ItemId>>) -> HttpResponse {
     let reads = ids.iter().map(|id| (replica.name.clone(), *id));
-    replica.world.reads.lock().expect("no panic").extend(reads);
+    replica.world.reads.lock().extend(reads);
     let books = replica.world.shown(&replica.name);
     replica.answer(json(&ids.iter().map(|id| books.get(id)).collect::<Vec<_>>())).await
 }
@@ -324,7 +324,7 @@ async fn related(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery
 
 /// Returns the holders that the test has set.
 async fn holders(replica: Data<Replica>, _: Insider, item: Path<ItemId>) -> HttpResponse {
-    let holders = replica.world.holders.lock().expect("no panic").get(&item).cloned().unwrap_or_default();
+    let holders = replica.world.holders.lock().get(&item).cloned().unwrap_or_default();
     replica.answer(json(&holders)).await
 }
 
@@ -357,8 +357,8 @@ pub(crate) fn order(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConf
 async fn buy(replica: Data<Replica>, _: Insider, purchases: Json<Vec<Purchase>>) -> HttpResponse {
     let world = &replica.world;
     let noted = purchases.iter().map(|purchase| (replica.name.clone(), purchase.order));
-    world.purchases.lock().expect("no panic").extend(noted);
-    world.terms.lock().expect("no panic").extend(purchases.iter().map(|purchase| purchase.terms.clone()));
+    world.purchases.lock().extend(noted);
+    world.terms.lock().extend(purchases.iter().map(|purchase| purchase.terms.clone()));
     // A replica that refuses does nothing. One that dies midway has bought.
     if world.behaviour(&replica.name) == ReplicaBehaviour::Refuses {
         return replica.answer(HttpResponse::Ok().finish()).await;
@@ -368,7 +368,7 @@ async fn buy(replica: Data<Replica>, _: Insider, purchases: Json<Vec<Purchase>>)
         if world.behaviour(&replica.name) == ReplicaBehaviour::Full {
             return Err(Refused::NotNow { status: 507, reason: "the disk is full; nothing was bought".into() });
         }
-        if world.alone.lock().expect("no panic").contains(&item) {
+        if world.alone.lock().contains(&item) {
             return Err(Refused::NeedsPatience { item, unsure: false });
         }
         world.sell(purchase)
@@ -383,7 +383,7 @@ async fn buy_patiently(replica: Data<Replica>, _: Insider, purchase: Json<Purcha
 }
 
 async fn of_buyer(replica: Data<Replica>, _: Insider, query: Json<OrdersOf>) -> HttpResponse {
-    let mut listed: Vec<Receipt> = replica.world.orders.lock().expect("no panic").values().cloned().collect();
+    let mut listed: Vec<Receipt> = replica.world.orders.lock().values().cloned().collect();
     let place = |receipt: &Receipt| ListPosition::from_order(&receipt.order);
     listed
         .retain(|receipt| receipt.order.buyer == query.buyer && query.after.is_none_or(|after| place(receipt) < after));
@@ -393,7 +393,7 @@ async fn of_buyer(replica: Data<Replica>, _: Insider, query: Json<OrdersOf>) -> 
 }
 
 async fn customer(replica: Data<Replica>, _: Insider, id: Path<String>) -> HttpResponse {
-    match replica.world.customers.lock().expect("no panic").get(&*id) {
+    match replica.world.customers.lock().get(&*id) {
         Some(sealed) => HttpResponse::Ok().body(sealed.clone()),
         None => HttpResponse::NotFound().json(Problem::definite(404, ProblemKind::NoSuchCustomer, "no such customer")),
     }
@@ -402,6 +402,6 @@ async fn customer(replica: Data<Replica>, _: Insider, id: Path<String>) -> HttpR
 async fn find_order(replica: Data<Replica>, _: Insider, id: Path<String>) -> Result<HttpResponse, Refusal> {
     let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "no such order");
     let is_named = |receipt: &&Receipt| [receipt.order.id.to_string(), receipt.order.number.to_string()].contains(&id);
-    let found = replica.world.orders.lock().expect("no panic").values().find(is_named).cloned().ok_or_else(unknown)?;
+    let found = replica.world.orders.lock().values().find(is_named).cloned().ok_or_else(unknown)?;
     Ok(replica.answer(json(&found)).await)
 }

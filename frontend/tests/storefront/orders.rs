@@ -6,6 +6,7 @@ use domain::ItemId;
 use domain::sale::Refused;
 use reqwest::Method;
 use serde_json::{Value, json};
+use std::assert_matches;
 
 async fn post(stage: &Stage, body: &Value) -> Answer {
     Stage::send(stage.request(Method::POST, "/api/v1/orders").json(body)).await
@@ -20,7 +21,7 @@ fn problem(answer: &Answer) -> (u16, String, Option<String>) {
 }
 
 fn no_replica_was_asked(stage: &Stage) -> bool {
-    stage.world.purchases.lock().expect("no panic").is_empty()
+    stage.world.purchases.lock().is_empty()
 }
 
 #[actix_web::test]
@@ -91,12 +92,10 @@ async fn after_a_refusal_the_book_is_shown_with_its_current_stock() {
     let count = async || stage.get("/lookup?id=4").await.json()["item"][0]["count"].clone();
     assert_eq!(count().await, 1);
     // Another customer buys the last copy, and this frontend does not know it yet.
-    stage.world.books.lock().expect("no panic").get_mut(&ItemId(4)).expect("a book").parts.values_mut().for_each(
-        |part| {
-            part.seq += 1;
-            part.net = 0;
-        },
-    );
+    stage.world.books.lock().get_mut(&ItemId(4)).expect("a book").parts.values_mut().for_each(|part| {
+        part.seq += 1;
+        part.net = 0;
+    });
     assert_eq!(stage.order(&[(1, 1), (4, 1)], "k").await.status, 409);
     stage.eventually(async || count().await == 0).await;
 }
@@ -269,6 +268,6 @@ async fn repeated_purchase_names_the_terms_of_the_first() {
         let request = stage.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", "twice");
         assert_eq!(Stage::send(request.json(&body)).await.status, 201);
     }
-    let terms = stage.world.terms.lock().expect("no panic").clone();
-    assert!(matches!(&terms[..], [Some(first), Some(second)] if first == second), "{terms:?}");
+    let terms = stage.world.terms.lock().clone();
+    assert_matches!(&terms[..], [Some(first), Some(second)] if first == second, "{terms:?}");
 }

@@ -8,7 +8,7 @@ use domain::{ItemId, Money};
 /// Changes the price of book 1 at the catalogs and in the frontend, with a newer stamp than all earlier prices.
 pub(crate) async fn set_price(stage: &Stage, cents: u64) {
     let dearer = {
-        let mut books = stage.world.books.lock().expect("no panic");
+        let mut books = stage.world.books.lock();
         let book = books.get_mut(&ItemId(1)).expect("a book");
         (book.cost.value, book.cost.stamp.0) = (Money::from_cents(cents).expect("a price"), cents);
         book.clone()

@@ -13,7 +13,7 @@ fn count(body: &str) -> u64 {
 
 impl Stage {
     fn reads_of(&self, item: u32) -> usize {
-        self.world.reads.lock().expect("no panic").iter().filter(|(_, read)| *read == ItemId(item)).count()
+        self.world.reads.lock().iter().filter(|(_, read)| *read == ItemId(item)).count()
     }
 }
 
@@ -42,7 +42,7 @@ async fn catalogs_take_turns_and_the_answer_names_the_one_that_served() {
         served.push(stage.get(path).await.header("x-replica").to_owned());
     }
     assert!(served.iter().all(|name| name.starts_with("catalog")), "{served:?}");
-    assert!(served.windows(2).all(|pair| pair[0] != pair[1]), "{served:?}");
+    assert!(served.array_windows().all(|[a, b]| a != b), "{served:?}");
     assert!(stage.get("/lookup?id=77").await.header("x-replica").starts_with("catalog"), "a refusal names it too");
     assert_eq!(stage.get("/lookup?id=many").await.header("x-replica"), "frontend", "no catalog was needed");
 }
@@ -74,7 +74,7 @@ async fn a_change_shows_without_a_push() {
     let stage = Stage::open().await;
     assert_eq!(count(&stage.get("/lookup?id=1").await.body), 15);
     stage.get("/search?topic=distributed%20systems").await;
-    for book in stage.world.books.lock().expect("no panic").values_mut() {
+    for book in stage.world.books.lock().values_mut() {
         for part in book.parts.values_mut() {
             *part = Part { seq: part.seq + 1, net: 7 };
         }
@@ -88,7 +88,7 @@ async fn a_push_shows_at_once_in_lookup_and_search() {
     let stage = Stage::open().await;
     stage.get("/lookup?id=1").await;
     stage.get("/search?topic=distributed%20systems").await;
-    let mut pushed = stage.world.books.lock().expect("no panic")[&ItemId(1)].clone();
+    let mut pushed = stage.world.books.lock()[&ItemId(1)].clone();
     for part in pushed.parts.values_mut() {
         *part = Part { seq: part.seq + 1, net: 3 };
     }

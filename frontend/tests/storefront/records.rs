@@ -143,7 +143,7 @@ async fn units_at_a_catalog_that_is_down_are_shown_as_held_at_the_other_branch()
     let held = |by: &str| [(by.to_owned(), 3)].into();
     let holders =
         [(ItemId(1), held("catalogB")), (ItemId(2), held("catalogA")), (ItemId(3), held("the lost data of catalogB"))];
-    stage.world.holders.lock().expect("no panic").extend(holders);
+    stage.world.holders.lock().extend(holders);
     assert!(
         Browser::new(&stage).opens("/books/1").await.body.contains("In stock for collection</span><input"),
         "another catalog's units count"
@@ -156,5 +156,5 @@ async fn units_at_a_catalog_that_is_down_are_shown_as_held_at_the_other_branch()
         assert!(page.body.contains(words), "{item}: {}", page.body);
         assert!(page.body.contains("name=\"key\""), "it may come back at any moment: {}", page.body);
     }
-    stage.world.holders.lock().expect("no panic").clear();
+    stage.world.holders.lock().clear();
 }

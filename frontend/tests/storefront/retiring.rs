@@ -23,7 +23,7 @@ async fn sends(browser: &mut Browser<'_>, page: &Answer, typed: Option<&str>) ->
 #[actix_web::test]
 async fn a_retirement_that_one_form_does_not_finish_goes_on_with_the_next_and_adds_up() {
     let mut stage = Stage::open().await;
-    *stage.world.left_behind.lock().expect("no panic") = 12;
+    *stage.world.left_behind.lock() = 12;
     stage.stop("catalogB").await;
     stage.until("catalogB", "down").await;
     let token = stage.secrets.token.expose().to_owned();

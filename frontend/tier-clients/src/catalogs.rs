@@ -20,6 +20,7 @@ use cluster::{Member, ReplicaName, Tier};
 use domain::item::TopicCount;
 use domain::timeouts::{self, Patience};
 use domain::{ItemId, ItemState, Problem, ProblemKind};
+use parking_lot::Mutex;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -27,7 +28,6 @@ use serve::fleet::abandon_when;
 use serve::stand_in::CatalogRouter;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use wire::book::CodeMatch;
 use wire::paths;
@@ -102,8 +102,7 @@ impl Catalogs {
     /// Returns the ready catalogs, the one whose turn it is first. Reads share no commit, so each has a turn of its own.
     fn ready_in_turn(&self) -> Vec<Member> {
         let mut ready = self.fleet().ready();
-        let turn =
-            self.round_robin.lock().unwrap_or_else(PoisonError::into_inner).next_turn(ready.len(), Traffic::Alone);
+        let turn = self.round_robin.lock().next_turn(ready.len(), Traffic::Alone);
         turn.apply(&mut ready);
         ready
     }

@@ -33,6 +33,7 @@ use order_rules::Pace;
 use order_rules::buying::{Buying, BuyingStep};
 use order_rules::events::EventRequest;
 use order_rules::{PurchaseRequests, Unanswered};
+use parking_lot::Mutex;
 use placement::home;
 use refusals::RecentRefusals;
 use serve::fleet::{CHECK_INTERVAL, abandon_when};
@@ -40,7 +41,6 @@ use serve::purchase_log::TARGET;
 use serve::recent::Count;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, expiry};
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use turns::PurchaseTurns;
 use wire::paths;
@@ -137,12 +137,12 @@ impl Orders {
 
     /// Returns the replicas that have answered the last few purchases, the latest at the end.
     pub fn last_turns(&self) -> Vec<ReplicaName> {
-        self.last_turns.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
+        self.last_turns.lock().iter().cloned().collect()
     }
 
     fn count_purchase(&self, replica: &ReplicaName) {
         self.replicas.count_served(replica);
-        let mut turns = self.last_turns.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut turns = self.last_turns.lock();
         if turns.len() == KEPT_TURNS {
             turns.pop_front();
         }

@@ -6,12 +6,12 @@ use crate::counter::Counter;
 use crate::serving_replica;
 use cluster::{Member, ReplicaName, Tier};
 use domain::timeouts::Patience;
+use parking_lot::Mutex;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serve::recent::Count;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, RetryBudget, clock};
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 /// The replicas of one tier, for requests `Q` with answers `A`.
@@ -116,13 +116,13 @@ where
     }
 
     pub fn answered_last(&self) -> Option<ReplicaName> {
-        self.last.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.last.lock().clone()
     }
 
     /// Records that a replica answered.
     pub fn answered(&self, name: &ReplicaName) {
         self.fleet.worked(name);
-        *self.last.lock().unwrap_or_else(PoisonError::into_inner) = Some(name.clone());
+        *self.last.lock() = Some(name.clone());
     }
 
     /// Records that a replica has served a read or a purchase, for its share and for the header of the response.
@@ -140,17 +140,17 @@ where
 
     /// Counts a request that is sent for the first time. It earns a part of a retry.
     pub fn first_try(&self) {
-        self.budget.lock().unwrap_or_else(PoisonError::into_inner).first_try();
+        self.budget.lock().first_try();
     }
 
     /// Whether the budget has a retry left, without using it.
     pub fn has_retry(&self) -> bool {
-        self.budget.lock().unwrap_or_else(PoisonError::into_inner).left(clock::steady_ms()) > 0
+        self.budget.lock().left(clock::steady_ms()) > 0
     }
 
     /// Whether a failed request may be sent to another replica. The budget keeps retries from overloading the tier.
     pub fn may_retry(&self) -> bool {
-        let may = self.budget.lock().unwrap_or_else(PoisonError::into_inner).may_retry(clock::steady_ms());
+        let may = self.budget.lock().may_retry(clock::steady_ms());
         let allowed = if may { "yes" } else { "no" };
         metrics::counter!("frontend_retries_total", "tier" => self.tier.as_str(), "allowed" => allowed).increment(1);
         may

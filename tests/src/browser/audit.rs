@@ -89,7 +89,7 @@ impl Browser<'_> {
     /// Returns the violations of these rules, or of all.
     async fn run_axe(&self, rules: Option<&[&str]>) -> Vec<String> {
         let script = format!("{LOAD_AXE}\n{WAIT_FOR_TRANSITIONS}\n{AUDIT}");
-        let arguments = [json!(rules), json!(*self.checked_looks.lock().expect("no panic"))];
+        let arguments = [json!(rules), json!(*self.checked_looks.lock())];
         let mut result = self.runs(&script, &arguments).await;
         if result.is_null() {
             self.install_axe().await;
@@ -97,7 +97,7 @@ impl Browser<'_> {
         }
         let (violations, looks): (Vec<String>, Vec<String>) =
             serde_json::from_value(result).expect("two lists of texts");
-        self.checked_looks.lock().expect("no panic").extend(looks);
+        self.checked_looks.lock().extend(looks);
         violations
     }
 

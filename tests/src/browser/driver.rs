@@ -3,8 +3,8 @@
 use super::Browser;
 use super::engine::{Engine, headless_shell};
 use super::session::Session;
+use parking_lot::Mutex;
 use std::path::PathBuf;
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicU32, Ordering};
 use tempfile::TempDir;
 

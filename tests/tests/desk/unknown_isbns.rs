@@ -1,7 +1,8 @@
 //! ISBNs that the shop does not know: the lookup in libraries, and a seller's delivery.
 
 use crate::small_shop;
-use std::sync::{Arc, Mutex};
+use parking_lot::Mutex;
+use std::sync::Arc;
 use tests::counter::{Clerk, lines_of, list_of, wait_for_stock};
 use tests::desk::signs_in_as;
 use tests::service::{Service, until_status};
@@ -24,7 +25,7 @@ async fn start(replies: Vec<(&'static str, String)>) -> (Service, Arc<Mutex<Stri
             let mut stream = BufReader::new(listener.accept().await.expect("a request").0);
             let mut head = String::new();
             while stream.read_line(&mut head).await.expect("a line") > 2 {}
-            log.lock().expect("a log").push_str(&head);
+            log.lock().push_str(&head);
             let response =
                 format!("HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: {}\r\n\r\n{body}", body.len());
             stream.write_all(response.as_bytes()).await.expect("written");
@@ -107,7 +108,7 @@ async fn libraries_fill_the_form_while_the_owner_allows_it() {
     }
     assert_eq!(form(&service, ENGLISH, "Open Library").await, "Tin Sun|A Tale|Suns|4|Ann Lee|Tin|1999||en|");
     assert_has(
-        &requests.lock().expect("a log"),
+        &requests.lock(),
         &[
             "query=num%3D9783161484100 ",
             "GET /isbn/9780306406157.json",

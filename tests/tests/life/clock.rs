@@ -3,6 +3,7 @@
 use crate::shop_backups::{add_to_env_cfg, names_in};
 use reqwest::Method;
 use serde_json::{Value, json};
+use std::assert_matches;
 use tests::commands::succeeds;
 use tests::desk::at_desk;
 use tests::online::PayingShop;
@@ -42,7 +43,7 @@ async fn a_clock_that_is_set_back_keeps_the_shop_open_and_its_reports_whole() {
     order.advance(&service, "cancelled").await;
     order.document(&service, 1).await;
     let documents = service.report("invoices.csv", 2).await;
-    assert!(matches!(&documents[..], [only] if only.starts_with("credit note")), "{documents:?}");
+    assert_matches!(&documents[..], [only] if only.starts_with("credit note"), "{documents:?}");
     assert_eq!(service.report("takings.csv", 1).await.len(), 1, "the payment is of today");
 }
 
@@ -64,7 +65,7 @@ async fn only_a_customer_who_has_not_paid_after_ten_minutes_is_asked_to() {
     assert!(mail.text.contains("Pay now:") && mail.text.contains("Amount due: €21.40\r\nPlease pay by: "), "{mail:?}");
     assert!(mail.text.contains("Please pay online by the deadline, or your order will be cancelled."), "{mail:?}");
     let subjects = shop.service.subjects(EMAIL);
-    assert!(matches!(&subjects[..], [only] if only.starts_with("Order received, awaiting payment")), "{subjects:?}");
+    assert_matches!(&subjects[..], [only] if only.starts_with("Order received, awaiting payment"), "{subjects:?}");
     assert_eq!(shop.service.link(&mail), late.link);
 }
 

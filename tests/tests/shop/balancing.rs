@@ -45,7 +45,7 @@ async fn assert_replicas_take_turns(shop: Builder) {
         buys.push(customer.buys(1, 1).await.expect("there are plenty").answer);
     }
     assert_eq!(shares(&buys), [("orderA", 100), ("orderB", 100)].into());
-    assert!(buys.windows(2).all(|pair| pair[0].header("x-replica") != pair[1].header("x-replica")));
+    assert!(buys.array_windows().all(|[a, b]| a.header("x-replica") != b.header("x-replica")));
     let metrics = shop.get("frontend", "/metrics").await.text;
     let counters = metrics.lines().filter(|line| line.starts_with("frontend_replica_purchases_total"));
     assert_eq!(counters.filter_map(|line| line.rsplit(' ').next()).collect::<Vec<_>>(), ["100", "100"]);

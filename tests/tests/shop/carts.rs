@@ -43,7 +43,7 @@ async fn all_show(shop: &Cluster, replicas: &[&str], key: &str, expected: &[&str
         for name in replicas {
             seen.push(get(shop, name, key).await);
         }
-        let equal = seen.windows(2).all(|pair| pair[0] == pair[1]);
+        let equal = seen.array_windows().all(|[a, b]| a == b);
         if equal && seen.iter().all(|object| shown(object) == expected) { Ok(()) } else { Err(format!("{seen:?}")) }
     })
     .await;

@@ -2,6 +2,7 @@
 
 use reqwest::Method;
 use rusqlite::Connection;
+use std::assert_matches;
 use std::fs;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_file, sends_from, with_file};
@@ -133,7 +134,7 @@ async fn what_is_no_cover_is_refused_and_changes_nothing() {
         assert!(sent.status == status && !sent.text.contains("alert("), "{what}: {sent}");
         let request = shop.operator().request(Method::PUT, "catalogA", "/internal/items/1/cover").body(bytes);
         let answer = Answer::to(request).await;
-        assert!(matches!(answer.status, 413 | 422), "{what}: {answer}");
+        assert_matches!(answer.status, 413 | 422, "{what}: {answer}");
     }
     // Uploads without a session, with a wrong token or in a wrong format are refused.
     let cover = || form(&[("token", b"x"), ("cover", &whole)]);

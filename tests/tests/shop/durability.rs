@@ -2,6 +2,7 @@
 
 use cluster::Tier;
 use futures::future::join_all;
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::fs;
 use std::time::Duration;
@@ -250,13 +251,13 @@ async fn data_that_is_in_use_and_a_port_that_is_in_use_are_refused_in_a_clear_se
     for (tier, name) in [("catalog", "catalogA"), ("order", "orderB")] {
         let second = shop.command_at(&other_ports.env_cfg(), tier, &["serve", "--name", name]).await;
         let printed = format!("{}{}", String::from_utf8_lossy(&second.stdout), String::from_utf8_lossy(&second.stderr));
-        assert!(matches!(second.status.code(), Some(1 | 2)), "{second:?}");
+        assert_matches!(second.status.code(), Some(1 | 2), "{second:?}");
         assert!(printed.contains(&*shop.data_of(name).to_string_lossy()), "it names the directory: {printed}");
     }
     let port = shop.roster().member("frontend").expect("a member").port.to_string();
     let second = shop.command("frontend", &["serve", "--name", "frontend"]).await;
     let printed = format!("{}{}", String::from_utf8_lossy(&second.stdout), String::from_utf8_lossy(&second.stderr));
-    assert!(matches!(second.status.code(), Some(1 | 2)), "{second:?}");
+    assert_matches!(second.status.code(), Some(1 | 2), "{second:?}");
     assert!(printed.contains(&port) && printed.contains("in use"), "it names the port: {printed}");
     // The running replicas are not affected.
     shop.customer().buys(1, 1).await.expect("the shop still sells");

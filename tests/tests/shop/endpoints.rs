@@ -1,6 +1,7 @@
 //! Compares the route tables with a running shop and with its published OpenAPI document.
 
 use cluster::Tier;
+use std::assert_matches;
 use std::collections::BTreeSet;
 use tests::endpoints::{Endpoint, Guard, Style, endpoints, example_path};
 use tests::{Answer, Cluster, assert_has, assert_lacks, raw};
@@ -65,7 +66,7 @@ async fn every_route_has_its_methods_and_caching() {
             match (routed.contains(method), method) {
                 (true, "HEAD") => assert_ne!(answer.status, 405, "{what}"),
                 (true, _) => assert!(!is_unrouted(&answer), "{what}"),
-                (false, _) => assert!(matches!(answer.status, 404 | 405), "{what}"),
+                (false, _) => assert_matches!(answer.status, 404 | 405, "{what}"),
             }
             if endpoint.guard != Guard::Open && endpoint.methods.iter().any(|own| own == method) {
                 assert_eq!(answer.status, 401, "without credentials: {what}");

@@ -1,6 +1,7 @@
 //! Fulfilment of orders: packed, shipped and cancelled at the desk.
 
 use reqwest::Method;
+use std::assert_matches;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from};
 use tests::{Answer, Bought, Cluster, Customer, assert_has, wait_until};
@@ -120,7 +121,7 @@ async fn fulfilment_step_survives_its_replica_and_waits_for_the_catalog() {
     for down in ["catalogA", "catalogB"] {
         shop.kill(down).await;
         let answer = advance_order(&desk, order.number, "shipped").await;
-        assert!(matches!(answer.status, 303 | 503), "{down} is down: {answer}");
+        assert_matches!(answer.status, 303 | 503, "{down} is down: {answer}");
         shop.restart(down).await;
     }
     wait_until(KNOWN, "the catalog that sold the order is reachable again", async || {

@@ -68,6 +68,7 @@ pub(crate) fn read_answer(namespace: Uuid, key: Uuid, status: u16, page: &str) -
 mod tests {
     use super::*;
     use crate::wares;
+    use std::assert_matches;
 
     #[test]
     fn only_a_page_with_an_order_confirms_a_sale() {
@@ -75,8 +76,8 @@ mod tests {
         let uuid = order_of(namespace, key(7));
         let page = r#"<button name="do" value="undo-sale 27">"#;
         assert_eq!(read_answer(namespace, key(7), 200, page), Answer::Bought { uuid, number: 27, copies: 1 });
-        assert!(matches!(read_answer(namespace, key(7), 200, "<p>"), Answer::Nonsense { .. }));
-        assert!(matches!(read_answer(namespace, key(7), 503, page), Answer::NotNow { .. }));
+        assert_matches!(read_answer(namespace, key(7), 200, "<p>"), Answer::Nonsense { .. });
+        assert_matches!(read_answer(namespace, key(7), 503, page), Answer::NotNow { .. });
     }
 
     #[test]

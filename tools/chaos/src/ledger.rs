@@ -4,11 +4,11 @@
 //! Entries are kept in memory, and also written to a file line by line, so that they survive when a run is aborted.
 
 use crate::fault::Replica;
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use std::fs::File;
 use std::io::{self, BufWriter, Write as _};
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use uuid::Uuid;
 
 /// The sender of a request.
@@ -123,7 +123,7 @@ impl<E: Serialize> Ledger<E> {
     }
 
     pub(crate) fn write(&self, entry: E) {
-        let mut contents = self.contents();
+        let mut contents = self.0.lock();
         let line = serde_json::to_string(&entry).expect("an entry has a JSON form");
         // A failed write is ignored: the checks use the entries in memory, the file is only for people.
         drop(writeln!(contents.file, "{line}"));
@@ -132,19 +132,15 @@ impl<E: Serialize> Ledger<E> {
 
     /// Calls `look` with the entries from number `from` on.
     pub(crate) fn since<T>(&self, from: usize, look: impl FnOnce(&[E]) -> T) -> T {
-        let contents = self.contents();
+        let contents = self.0.lock();
         look(contents.entries.get(from..).unwrap_or_default())
     }
 
     /// Completes the file and returns all entries.
     pub(crate) fn close(&self) -> Vec<E> {
-        let mut contents = self.contents();
+        let mut contents = self.0.lock();
         drop(contents.file.flush());
         std::mem::take(&mut contents.entries)
-    }
-
-    fn contents(&self) -> MutexGuard<'_, Contents<E>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

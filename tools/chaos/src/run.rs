@@ -24,9 +24,10 @@ use crate::watch::{Looks, Progress, detect_stalls, says, tells, watches};
 use crate::{schedule, wares};
 use futures::stream::StreamExt as _;
 use load_client::outcome::Check;
+use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
@@ -169,7 +170,7 @@ async fn acts(
         let doing = futures::stream::iter(spells).map(|spell| does(shop, &run_context, spell.clone(), over.clone()));
         let mut doing = doing.buffer_unordered(MAX_PENDING_FAULTS);
         while let Some(done) = doing.next().await {
-            deeds.lock().unwrap_or_else(PoisonError::into_inner).extend(done);
+            deeds.lock().extend(done);
         }
     };
     let quiet = schedule::quiet_for_catalogs(spells, u64::try_from(plan.length.as_millis()).unwrap_or(u64::MAX));
@@ -197,11 +198,11 @@ async fn acts(
         () = detect_stalls(&run_context, shop.directory(), &stalled) => unreachable!("this task never ends"),
         () = tells(progress, &run_context, spells, &looks) => unreachable!("this task never ends"),
     };
-    let mut deeds = deeds.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let mut deeds = deeds.into_inner();
     deeds.sort_by_key(|deed: &InjectedFault| deed.spell.from_ms);
     let (entries, lists, repaired_ms) = (run_context.ledger.close(), run_context.lists.close(), run_context.now_ms());
-    let looks = looks.into_inner().unwrap_or_else(PoisonError::into_inner);
-    let stalled = stalled.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let looks = looks.into_inner();
+    let stalled = stalled.into_inner();
     Ok(Recording {
         run_context,
         service,

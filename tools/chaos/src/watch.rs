@@ -6,11 +6,11 @@ use crate::outcome::Tally;
 use crate::run_context::RunContext;
 use crate::shop::Shop;
 use indicatif::{ProgressBar, ProgressStyle};
+use parking_lot::Mutex;
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, IsTerminal as _, Write as _};
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 /// Time between two checks which replicas are ready.
@@ -46,7 +46,7 @@ pub(crate) async fn watches(shop: &Shop, run_context: &RunContext, looks: &Looks
         let reports = futures::future::join_all(Replica::ALL.map(|replica| shop.report(replica, STATUS_TIMEOUT))).await;
         let is_ready = |report: Option<Report>| report.is_some_and(|report| report.ready);
         let ready = Replica::ALL.into_iter().zip(reports).filter_map(|(at, report)| is_ready(report).then_some(at));
-        looks.lock().unwrap_or_else(PoisonError::into_inner).push((at_ms, ready.collect()));
+        looks.lock().push((at_ms, ready.collect()));
         tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
@@ -55,7 +55,7 @@ pub(crate) async fn watches(shop: &Shop, run_context: &RunContext, looks: &Looks
 pub(crate) async fn detect_stalls(run_context: &RunContext, directory: &Path, stalled: &Mutex<BTreeSet<usize>>) {
     let record = |from_ms: u64| {
         let seconds = from_ms / 1000..=run_context.now_ms() / 1000;
-        let mut stalled = stalled.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut stalled = stalled.lock();
         stalled.extend(seconds.filter_map(|second| usize::try_from(second).ok()));
     };
     let machine = async {
@@ -125,7 +125,7 @@ pub(crate) async fn tells(progress: Progress, run_context: &RunContext, plan: &[
 
 fn words(run_context: &RunContext, plan: &[TimedFault], looks: &Looks, all: Tally, bought: u64) -> String {
     let now = run_context.now_ms();
-    let looks = looks.lock().unwrap_or_else(PoisonError::into_inner);
+    let looks = looks.lock();
     let ready = looks.last().map_or_default(|(_, ready)| ready.clone());
     drop(looks);
     let away: Vec<&str> = Replica::ALL.iter().filter(|at| !ready.contains(at)).map(|at| at.as_str()).collect();

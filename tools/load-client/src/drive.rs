@@ -11,8 +11,9 @@ use crate::recorder::{Done, Recorder};
 use crate::script::{Crowd, Customer};
 use crate::shop::{Connection, REQUEST_TIMEOUT, Shop};
 use crate::title_picker::TitlePicker;
+use parking_lot::{Mutex, MutexGuard};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::task::JoinSet;
@@ -63,11 +64,11 @@ impl RunContext {
     }
 
     pub(crate) fn recorder(&self) -> MutexGuard<'_, Recorder> {
-        self.recorder.lock().unwrap_or_else(PoisonError::into_inner)
+        self.recorder.lock()
     }
 
     pub(crate) fn ledger(&self) -> MutexGuard<'_, Ledger> {
-        self.ledger.lock().unwrap_or_else(PoisonError::into_inner)
+        self.ledger.lock()
     }
 
     /// Ends the run early.
@@ -171,7 +172,7 @@ impl RunContext {
             }
             let Ok(slot) = Arc::clone(&slots).acquire_owned().await else { break };
             let (run_context, idle) = (Arc::clone(self), Arc::clone(&idle));
-            let visitor = idle.lock().unwrap_or_else(PoisonError::into_inner).pop();
+            let visitor = idle.lock().pop();
             let mut visitor = visitor.unwrap_or_else(|| self.visitor());
             under_way.spawn(async move {
                 let question = visitor.customer.next(&run_context.title_picker);
@@ -180,7 +181,7 @@ impl RunContext {
                 if due >= run_context.starts {
                     run_context.count(question.kind(), due, &answer);
                 }
-                idle.lock().unwrap_or_else(PoisonError::into_inner).push(visitor);
+                idle.lock().push(visitor);
                 drop(slot);
             });
             while under_way.try_join_next().is_some() {}

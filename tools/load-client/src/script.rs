@@ -141,6 +141,7 @@ impl Customer {
 mod tests {
     use super::*;
     use crate::title_picker::tests::book;
+    use std::assert_matches;
     use std::collections::BTreeSet;
 
     fn title_picker() -> TitlePicker {
@@ -177,7 +178,7 @@ mod tests {
     fn a_title_without_a_topic_is_looked_up_and_bought_without_a_search() {
         let sequence = questions(Scenario::Mixed, 1, 1);
         let without = sequence.windows(2).find(|pair| pair[0] == Question::Lookup(ItemId(20)));
-        assert!(matches!(without, Some([_, Question::Buy(bought)]) if bought.item == ItemId(20)), "{without:?}");
+        assert_matches!(without, Some([_, Question::Buy(bought)]) if bought.item == ItemId(20));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! `proof`: the command line of the model checker and the simulator.
 
 use clap::{Args, Parser, Subcommand};
+use parking_lot::Mutex;
 use proof::balances;
 use proof::catalog::Fault;
 use proof::checker::{Explored, Limits, explore_balance, explore_payment, explore_shop};
@@ -8,7 +9,6 @@ use proof::explore::{Budget, Model};
 use proof::payments::{self, Rule, Scenario, Story};
 use proof::simulation::{Lives, live, live_many};
 use std::process::ExitCode;
-use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 /// Verify the shop's protocol with a model checker or random simulations.
@@ -187,7 +187,7 @@ fn simulate(from: u64, lives: u64) -> ExitCode {
     let last_report = Mutex::new(began);
     println!("{lives} lives, seeds {from} to {}", from + lives.saturating_sub(1));
     let report_progress = |done: u64, _| {
-        let Ok(mut last_report) = last_report.lock() else { return };
+        let mut last_report = last_report.lock();
         if last_report.elapsed() > Duration::from_secs(2) {
             *last_report = Instant::now();
             println!("{done} of {lives} lives, {:.0} a minute", lives_per_minute(done, began));

@@ -1,5 +1,6 @@
 //! Tests that the id and the token of a cluster are created once, and refused if they are invalid or exposed.
 
+use std::assert_matches;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
@@ -77,7 +78,7 @@ fn a_token_that_other_users_may_read_is_refused() {
     for others in [0o640, 0o604, 0o620, 0o602, 0o644, 0o666] {
         fs::set_permissions(&token, fs::Permissions::from_mode(others)).expect("changed");
         let refusal = Secrets::open(dir.path()).expect_err("others may read it");
-        assert!(matches!(&refusal, SecretsError::Exposed { path, mode } if *path == token && *mode == others));
+        assert_matches!(&refusal, SecretsError::Exposed { path, mode } if *path == token && *mode == others);
         assert!(refusal.to_string().contains(&format!("(mode {others:04o}): run `chmod 600`")), "{refusal}");
     }
     for own in [0o600, 0o400] {
@@ -99,13 +100,13 @@ fn a_file_with_invalid_content_is_refused_and_not_changed() {
         let good = fs::read(&token).expect("read");
         fs::write(&token, text).expect("written");
         let refusal = Secrets::open(dir.path()).expect_err("not a token");
-        assert!(matches!(&refusal, SecretsError::MalformedToken { path } if *path == token), "{text:?}: {refusal}");
+        assert_matches!(&refusal, SecretsError::MalformedToken { path } if *path == token, "{text:?}: {refusal}");
         assert_eq!(fs::read_to_string(&token).expect("read"), text);
         fs::write(&token, good).expect("written");
 
         fs::write(&id, text).expect("written");
         let refusal = Secrets::open(dir.path()).expect_err("not an id");
-        assert!(matches!(&refusal, SecretsError::MalformedId { path } if *path == id), "{text:?}: {refusal}");
+        assert_matches!(&refusal, SecretsError::MalformedId { path } if *path == id, "{text:?}: {refusal}");
         assert_eq!(fs::read_to_string(&id).expect("read"), text);
     }
 }
@@ -148,7 +149,7 @@ fn the_error_for_a_data_directory_that_cannot_be_created_has_its_path() {
     let file = dir.path().join("file");
     fs::write(&file, "in the way").expect("written");
     let refusal = Secrets::open(&file.join("data")).expect_err("a file is in the way");
-    assert!(matches!(refusal, SecretsError::Io { doing: "create", .. }));
+    assert_matches!(refusal, SecretsError::Io { doing: "create", .. });
     assert!(refusal.to_string().starts_with(&format!("cannot create {}: ", file.join("data").display())), "{refusal}");
 }
 

@@ -13,6 +13,7 @@ use domain::gift_card::{CardKey, OrderCard};
 use domain::online_payment::{Charge, Dispute, DisputeState, PaymentEvent, ProviderId};
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, Quantity};
+use std::assert_matches;
 
 fn add(order: &mut Order, event: impl Into<EventKind>) {
     assert!(record(order, event.into()));
@@ -67,7 +68,7 @@ fn store_credit_takes_the_place_of_an_online_refund() {
     let method = Some(Method::StoreCredit);
     add(&mut order, EventKind::Booked(Booking { before: 1, direction: Direction::Refund, cents, method, form: None }));
     add(&mut order, EventKind::Returned(copy));
-    assert!(matches!(next_step(&order), Some(BalanceStep::Issue(OrderCard { cents: 1000, .. }))));
+    assert_matches!(next_step(&order), Some(BalanceStep::Issue(OrderCard { cents: 1000, .. })));
     assert_eq!((automatic_refund(&order), order.refund_due_cents()), (None, 0));
 }
 

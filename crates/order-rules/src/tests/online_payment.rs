@@ -22,6 +22,7 @@ use domain::online_payment::{
 };
 use domain::order::Order;
 use domain::{Fulfilment, FulfilmentStep, ItemId, Quantity};
+use std::assert_matches;
 
 const FIRST_KEY: RefundKey = RefundKey { before: 0, attempt: 0 };
 
@@ -100,8 +101,8 @@ fn the_first_mail_waits_while_the_customer_pays() {
         (mail.expect("a mail").1, ToDo::WaitingMail.applies_to(&order))
     };
     assert_eq!(due_ms(|_| ()), (placed().created_ms + PAYMENT_WAIT_MS, false));
-    assert!(matches!(due_ms(charge), (..PAYMENT_WAIT_MS, true)));
-    assert!(matches!(due_ms(cancel), (..PAYMENT_WAIT_MS, true)));
+    assert_matches!(due_ms(charge), (..PAYMENT_WAIT_MS, true));
+    assert_matches!(due_ms(cancel), (..PAYMENT_WAIT_MS, true));
     assert_eq!(due_ms(|order| order.terms.as_mut().expect("terms").payment_link_ms = Some(1)), (0, true));
     const { assert!(2 * PAYMENT_WAIT_MS < PAYMENT_WINDOW_MS, "the warning leaves time to pay") };
 }

@@ -73,6 +73,7 @@ impl Response {
 mod tests {
     use super::*;
     use serde_json::json;
+    use std::assert_matches;
 
     const INVALID: &str = "invalid_request_error";
 
@@ -106,10 +107,10 @@ mod tests {
     fn foreign_error_page_says_nothing_about_key_or_payment() {
         let failure = |status| Response { status, body: b"<h1>No</h1>".to_vec(), ..Response::default() }.failure();
         for status in [302, 400, 401, 403, 404] {
-            assert!(matches!(failure(status), Some(Failure::Unreadable(_))), "{status}");
+            assert_matches!(failure(status), Some(Failure::Unreadable(_)), "{status}");
         }
         for status in [429, 502] {
-            assert!(matches!(failure(status), Some(Failure::Unavailable(_))), "{status}");
+            assert_matches!(failure(status), Some(Failure::Unavailable(_)), "{status}");
         }
     }
 

@@ -87,6 +87,7 @@ pub(super) fn without_keys(mut text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn only_secret_and_restricted_keys_have_the_right_form() {
@@ -103,8 +104,8 @@ mod tests {
 
     #[test]
     fn live_key_is_not_for_an_override() {
-        assert!(matches!(Key::new("sk_live_a1", true), Err(Failure::BadKey(_))));
-        assert!(matches!(Key::new("rk_live_a1", true), Err(Failure::BadKey(_))));
+        assert_matches!(Key::new("sk_live_a1", true), Err(Failure::BadKey(_)));
+        assert_matches!(Key::new("rk_live_a1", true), Err(Failure::BadKey(_)));
         assert!(Key::new("sk_live_a1", false).is_ok());
         assert!(Key::new("sk_test_a1", true).is_ok());
     }

@@ -220,6 +220,7 @@ fn unusable(what: &str) -> Failure {
 mod tests {
     use super::*;
     use serde_json::{Value, json};
+    use std::assert_matches;
 
     fn response(body: &Value) -> Response {
         Response { status: 200, body: body.to_string().into_bytes(), ..Response::default() }
@@ -265,7 +266,7 @@ mod tests {
             json!("expired"),
         ];
         for session in sessions {
-            assert!(matches!(state(&session), Err(Failure::Unreadable(_))), "{session}");
+            assert_matches!(state(&session), Err(Failure::Unreadable(_)), "{session}");
         }
     }
 
@@ -316,7 +317,7 @@ mod tests {
     #[test]
     fn list_without_a_clear_end_is_not_empty() {
         for list in [json!({"data": [], "has_more": true}), json!({"data": []}), json!({})] {
-            assert!(matches!(response(&list).refunds(), Err(Failure::Unreadable(_))), "{list}");
+            assert_matches!(response(&list).refunds(), Err(Failure::Unreadable(_)), "{list}");
         }
     }
 

@@ -3,6 +3,7 @@
 use crate::support::{OWN_PAYMENTS, connect, order, pay, refund};
 use payments::stripe::{API_VERSION, Stripe};
 use payments::{Failure, Item, Provider as _, ProviderId, RefundState, Session, SessionRequest, SessionState};
+use std::assert_matches;
 use std::time::Duration;
 use stripe_double::{Double, Fault, KEY, OTHER_ACCOUNT_KEY, Operation, READ_ONLY_KEY, SPARE_KEY, Times};
 
@@ -33,7 +34,7 @@ async fn session_is_opened_once_and_paid() {
     let payment = double.sessions()[0].payment.clone().expect("a payment").id;
     let paid = SessionState::Paid { payment: ProviderId(payment), cents: 2990 };
     assert_eq!(stripe.read(&session.id).await.map(|session| session.state), Ok(paid));
-    assert!(matches!(stripe.close(&session.id).await, Err(Failure::Refused { .. })));
+    assert_matches!(stripe.close(&session.id).await, Err(Failure::Refused { .. }));
     assert_eq!(connect(&double, SPARE_KEY).open(&request).await, Ok(session));
     assert_eq!(double.sessions().len(), 1);
     assert!(double.requests().iter().all(|request| request.version.as_deref() == Some(API_VERSION)));
@@ -46,11 +47,11 @@ async fn session_ends_on_request_or_at_its_deadline() {
     let closed = stripe.open(&order(&double, "a")).await.expect("a session");
     let abandoned = stripe.open(&order(&double, "b")).await.expect("a session");
     assert_eq!(stripe.close(&closed.id).await.map(|session| session.state), Ok(SessionState::Expired));
-    assert!(matches!(stripe.close(&closed.id).await, Err(Failure::Refused { .. })));
+    assert_matches!(stripe.close(&closed.id).await, Err(Failure::Refused { .. }));
 
     double.advance_clock(Duration::from_mins(61));
     assert_eq!(stripe.read(&abandoned.id).await.map(|session| session.state), Ok(SessionState::Expired));
-    assert!(matches!(stripe.open(&late_request).await, Err(Failure::Refused { is_replay: false, .. })));
+    assert_matches!(stripe.open(&late_request).await, Err(Failure::Refused { is_replay: false, .. }));
     let search = stripe.find("c", 0).await.expect("a search");
     assert_eq!(search.session, None);
     assert!((late_request.expires_ms..=double.now_ms()).contains(&search.provider_ms), "{search:?}");
@@ -152,10 +153,10 @@ async fn lost_answer_and_rate_limit_can_be_repeated() {
         let (double, stripe) = start();
         let request = order(&double, "a");
         double.inject(fault, Operation::CreateSession, Times::Next(1));
-        assert!(matches!(stripe.open(&request).await, Err(Failure::Unavailable(_))), "{fault:?}");
+        assert_matches!(stripe.open(&request).await, Err(Failure::Unavailable(_)), "{fault:?}");
         let request = refund(&pay(&double, &stripe, &request).await, 500, 0);
         double.inject(fault, Operation::CreateRefund, Times::Next(1));
-        assert!(matches!(stripe.refund(&request, "EUR").await, Err(Failure::Unavailable(_))), "{fault:?}");
+        assert_matches!(stripe.refund(&request, "EUR").await, Err(Failure::Unavailable(_)), "{fault:?}");
         assert!(stripe.refund(&request, "EUR").await.is_ok(), "{fault:?}");
         assert_eq!((double.sessions().len(), double.refunds().len()), (1, 1), "{fault:?}");
     }
@@ -167,7 +168,7 @@ async fn stored_server_error_leaves_the_answer_to_a_search() {
         let (double, stripe) = start();
         let request = order(&double, "a");
         double.inject(fault, None, Times::Next(1));
-        assert!(matches!(stripe.open(&request).await, Err(Failure::Unavailable(_))), "{fault:?}");
+        assert_matches!(stripe.open(&request).await, Err(Failure::Unavailable(_)), "{fault:?}");
         assert_eq!(stripe.open(&request).await, Err(Failure::KeyUsed));
         assert_eq!(stripe.find("a", 0).await.map(|search| search.session.is_some()), Ok(has_session));
     }
@@ -179,8 +180,9 @@ async fn key_of_a_running_request_is_not_used_up() {
     let request = order(&double, "a");
     double.inject(Fault::Delay(Duration::from_secs(3)), None, Times::Next(1));
     let results = tokio::join!(stripe.open(&request), stripe.open(&request));
-    assert!(
-        matches!(results, (Ok(_), Err(Failure::Unavailable(_))) | (Err(Failure::Unavailable(_)), Ok(_))),
+    assert_matches!(
+        results,
+        (Ok(_), Err(Failure::Unavailable(_))) | (Err(Failure::Unavailable(_)), Ok(_)),
         "{results:?}"
     );
     assert_eq!(double.sessions().len(), 1);
@@ -212,7 +214,7 @@ async fn check_notices_wrong_revoked_and_read_only_keys() {
     let (double, stripe) = start();
     double.revoke_key(SPARE_KEY);
     for key in ["sk_test_wrong", SPARE_KEY, READ_ONLY_KEY] {
-        assert!(matches!(connect(&double, key).check().await, Err(Failure::BadKey(_))), "{key}");
+        assert_matches!(connect(&double, key).check().await, Err(Failure::BadKey(_)), "{key}");
     }
     assert_eq!(stripe.check().await, Ok(()));
     assert!(double.sessions().is_empty() && double.refunds().is_empty());
@@ -222,7 +224,7 @@ async fn check_notices_wrong_revoked_and_read_only_keys() {
 async fn live_key_is_neither_sent_to_a_simulation_nor_printed() {
     let (double, stripe) = start();
     let live = connect(&double, "sk_live_Secret");
-    assert!(matches!(live.open(&order(&double, "a")).await, Err(Failure::BadKey(_))));
+    assert_matches!(live.open(&order(&double, "a")).await, Err(Failure::BadKey(_)));
     assert_eq!(double.requests(), []);
     assert_eq!(stripe.check().await, Ok(()));
     let output = format!("{live:?} {stripe:?}");

@@ -3,6 +3,7 @@
 use placement::{
     BadMembers, Balance, Bucket, Map, Member, Moves, Placement, Ring, Strategy, Weight, balance, bucket_of, movement,
 };
+use std::assert_matches;
 use std::collections::BTreeMap;
 
 fn member(name: &str, host: &str, weight: f64) -> Member {
@@ -159,7 +160,7 @@ fn invalid_lists_are_refused_with_the_reason() {
     assert_eq!(by_ring(apart(1), 0), BadMembers::Tokens(0, 1));
     let heavy = by_ring(vec![member("a", "h", 60_000.0)], 64).to_string();
     assert_eq!(heavy, "tokens: 64 per unit of weight makes 3840000 in total, but the total must be from 1 to 1048576");
-    assert!(matches!(Strategy::crush_of(&[member("a", "h", 1.0), member("a", "g", 1.0)]), Err(BadMembers::Map(_))));
+    assert_matches!(Strategy::crush_of(&[member("a", "h", 1.0), member("a", "g", 1.0)]), Err(BadMembers::Map(_)));
 }
 
 #[test]

@@ -89,6 +89,6 @@ proptest! {
             }
         }
         let answered: Vec<_> = (0..held.len()).filter(|&replica| !silent[replica]).map(|replica| held[&replica].clone()).collect();
-        prop_assert!(answered.windows(2).all(|pair| pair[0] == pair[1]), "{:?}", answered);
+        prop_assert!(answered.array_windows().all(|[a, b]| a == b), "{:?}", answered);
     }
 }

@@ -8,6 +8,7 @@ use search::{
     Cursor, Document, Filters, Group, Index, IndexHits, IndexRequest, OpenIndexError, Query, Scope, Sort, Writer,
     meant, oracle,
 };
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
@@ -588,11 +589,11 @@ fn reopened(directory: &Path) -> Result<(u64, String), OpenIndexError> {
 fn an_index_is_reopened_with_its_position_but_not_before_its_first_commit() {
     let directory = tempfile::tempdir().expect("a directory");
     let path = directory.path().join("search");
-    assert!(matches!(reopened(&path), Err(OpenIndexError::Absent)));
+    assert_matches!(reopened(&path), Err(OpenIndexError::Absent));
     let (_, mut writer) = Index::create(&path).expect("creates");
     writer.add(&book(1, "Emma", "Jane Austen")).expect("adds");
     drop(writer);
-    assert!(matches!(reopened(&path), Err(OpenIndexError::Absent)));
+    assert_matches!(reopened(&path), Err(OpenIndexError::Absent));
 
     let (_, mut writer) = Index::create(&path).expect("creates");
     writer.add(&book(1, "Emma", "Jane Austen")).expect("adds");
@@ -627,7 +628,7 @@ fn damage_is_detected_in_every_file() {
         // The files of tantivy are read-only.
         std::fs::remove_file(&file).expect("removes");
         std::fs::write(&file, bytes).expect("writes");
-        assert!(matches!(reopened(&path), Err(OpenIndexError::Damaged(_))), "{kind}");
+        assert_matches!(reopened(&path), Err(OpenIndexError::Damaged(_)), "{kind}");
     }
     assert!("x".parse::<Cursor>().is_err());
 }

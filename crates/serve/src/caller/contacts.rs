@@ -2,10 +2,10 @@
 
 use cluster::ReplicaName;
 use domain::timeouts::{self, ASSUMED_ROUND_TRIP, MAX_ROUND_TRIP};
+use parking_lot::Mutex;
 use reqwest::Client;
 use std::collections::BTreeMap;
 use std::fmt;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 /// How long a loss counts if no further probe fails. Perhaps the replica isn't watched any more.
@@ -40,19 +40,19 @@ impl Contacts {
 
     /// Returns why a replica is lost, if it is.
     pub(super) fn loss(&self, replica: &ReplicaName) -> Option<String> {
-        let contacts = self.lock();
+        let contacts = self.by_replica.lock();
         let loss = contacts.get(replica)?.loss.as_ref()?;
         (loss.at.elapsed() < LOSS_LIFETIME).then(|| loss.reason.clone())
     }
 
     /// Returns how long a probe of this replica may take before it counts as silent.
     pub(crate) fn probe_patience(&self, replica: &ReplicaName) -> Duration {
-        let round_trip = self.lock().get(replica).and_then(|contact| contact.round_trip);
+        let round_trip = self.by_replica.lock().get(replica).and_then(|contact| contact.round_trip);
         timeouts::probe_patience(round_trip.unwrap_or(ASSUMED_ROUND_TRIP))
     }
 
     pub(super) fn longest_round_trip(&self) -> Duration {
-        self.lock().values().filter_map(|contact| contact.round_trip).max().unwrap_or_default()
+        self.by_replica.lock().values().filter_map(|contact| contact.round_trip).max().unwrap_or_default()
     }
 
     /// Records that a probe was answered after this time.
@@ -79,16 +79,12 @@ impl Contacts {
     }
 
     fn with_contact<T>(&self, replica: &ReplicaName, action: impl FnOnce(&mut Contact) -> T) -> T {
-        let mut contacts = self.lock();
+        let mut contacts = self.by_replica.lock();
         if let Some(contact) = contacts.get_mut(replica) {
             return action(contact);
         }
         let new = Contact { http: (self.new_client)(), round_trip: None, loss: None };
         action(contacts.entry(replica.clone()).or_insert(new))
-    }
-
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<ReplicaName, Contact>> {
-        self.by_replica.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

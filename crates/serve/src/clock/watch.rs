@@ -6,8 +6,8 @@ use crate::endpoint::{Endpoint, internal};
 use crate::input::Json;
 use actix_web::HttpResponse;
 use cluster::Paths;
+use parking_lot::{Mutex, MutexGuard};
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::{fs, io};
 
 /// The path at which each replica takes the confirmation of a [`ClockJump`].
@@ -74,5 +74,5 @@ fn read_clocks() -> Reading {
 }
 
 fn lock() -> MutexGuard<'static, Option<Watch>> {
-    WATCH.lock().unwrap_or_else(PoisonError::into_inner)
+    WATCH.lock()
 }

@@ -6,6 +6,7 @@ use actix_web::web::{self, ServiceConfig};
 use domain::{Problem, ProblemKind};
 use serde_json::{Value, json};
 use serve::{CallError, ClassicRefusal, Insider, Refusal};
+use std::assert_matches;
 use std::time::Duration;
 use tokio::io::AsyncReadExt as _;
 
@@ -53,10 +54,8 @@ async fn a_call_sends_the_credentials_and_name_of_its_replica() {
 
     let stranger = crate::stage::caller(&crate::stage::secrets());
     let refused = stranger.put::<_, Value>(&shop.member, "/greet", &1, LONG).await.unwrap_err();
-    assert!(
-        matches!(&refused, CallError::Refused { problem, .. } if problem.kind == ProblemKind::WrongCluster),
-        "{refused}"
-    );
+    assert_matches!(&refused, CallError::Refused { problem, .. } if problem.kind == ProblemKind::WrongCluster,
+        "{refused}");
     shop.stop().await;
 }
 
@@ -77,7 +76,7 @@ async fn an_error_contains_the_problem_of_the_other_replica_in_either_style() {
     assert_eq!((problem.status, problem.detail.as_str()), (404, "none left"));
 
     let moved = caller.get::<Value>(&shop.member, "/elsewhere", LONG).await.unwrap_err();
-    assert!(matches!(&moved, CallError::Refused { problem, .. } if problem.status == 302), "{moved}");
+    assert_matches!(&moved, CallError::Refused { problem, .. } if problem.status == 302);
     shop.stop().await;
 }
 
@@ -87,9 +86,9 @@ async fn an_answer_that_is_too_large_or_invalid_is_malformed() {
     let shop = start(member("catalogA", 0), &secrets, routes);
     let caller = caller(&secrets).with_answers_up_to(64 * 1024);
     let endless = caller.get::<Value>(&shop.member, "/endless", LONG).await.unwrap_err();
-    assert!(matches!(&endless, CallError::Malformed { reason, .. } if reason.contains("65536")), "{endless}");
+    assert_matches!(&endless, CallError::Malformed { reason, .. } if reason.contains("65536"));
     let strange = caller.get::<Vec<u8>>(&shop.member, "/healthz", LONG).await.unwrap_err();
-    assert!(matches!(strange, CallError::Malformed { .. }), "{strange}");
+    assert_matches!(strange, CallError::Malformed { .. });
     shop.stop().await;
 }
 
@@ -97,7 +96,7 @@ async fn an_answer_that_is_too_large_or_invalid_is_malformed() {
 async fn a_replica_that_does_not_listen_is_unreachable_and_the_error_is_definite() {
     let absent = member("catalogB", free_port().await);
     let error = caller(&secrets()).post::<_, Value>(&absent, "/", &1, LONG).await.unwrap_err();
-    assert!(matches!(error, CallError::Unreachable { .. }), "{error}");
+    assert_matches!(error, CallError::Unreachable { .. });
     assert!(error.definite() && error.worth_another_replica());
     assert!(error.to_string().starts_with("catalogB cannot be reached: "), "{error}");
 }
@@ -123,6 +122,6 @@ async fn a_lost_connection_is_not_a_definite_error() {
     });
     let error = caller(&secrets()).post::<_, Value>(&dying, "/", &1, LONG).await.unwrap_err();
     died.await.unwrap();
-    assert!(matches!(error, CallError::Broken { .. }), "{error}");
+    assert_matches!(error, CallError::Broken { .. });
     assert!(!error.definite() && error.worth_another_replica());
 }

@@ -3,6 +3,7 @@
 use crate::stage::{WAIT_TIMEOUT, caller, listener, member, secrets, start};
 use actix_web::web::{self, ServiceConfig};
 use serve::{CallError, Fleet, Insider, input};
+use std::assert_matches;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, copy_bidirectional};
 use tokio::net::{TcpListener, TcpStream};
@@ -59,7 +60,7 @@ async fn a_request_that_arrives_after_the_timeout_of_its_caller_is_refused() {
     assert!(fleet.until_ready(&through.name, WAIT_TIMEOUT).await);
 
     let outcome = caller.post::<_, u32>(&through, "/buy", &7, DEADLINE).await;
-    assert!(matches!(outcome, Err(CallError::TimedOut { .. })), "{outcome:?}");
+    assert_matches!(outcome, Err(CallError::TimedOut { .. }));
     let request = held.recv().await.unwrap();
     sleep(DEADLINE).await;
     let answer = deliver(&request, shop.member.listen_address(false)).await;

@@ -6,6 +6,7 @@ use cluster::{Member, Secrets};
 use domain::timeouts::MAX_ROUND_TRIP;
 use serde_json::{Value, json};
 use serve::{CallError, Fleet, State};
+use std::assert_matches;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -102,7 +103,7 @@ async fn a_silent_member_is_down_but_only_a_refusing_one_is_gone() {
     for (port, is_gone) in [(port, false), (free_port().await, true)] {
         let fleet = watch(&secrets, &[&member("catalogA", port)]);
         timeout(WAIT_TIMEOUT, fleet.until_down(&fleet.members()[0].name)).await.unwrap();
-        assert!(matches!(fleet.view()[0].state, State::Down(_)));
+        assert_matches!(fleet.view()[0].state, State::Down(_));
         assert_eq!((fleet.is_gone(&fleet.members()[0].name), fleet.ready().is_empty()), (is_gone, is_gone));
     }
 }

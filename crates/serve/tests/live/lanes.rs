@@ -4,8 +4,10 @@ use crate::stage::{Running, WAIT_TIMEOUT, caller, free_port, member, secrets, st
 use actix_web::web::{self, Data, ServiceConfig};
 use domain::{Problem, ProblemKind};
 use futures::future::join_all;
+use parking_lot::Mutex;
 use serve::{BatchLimits, BatchQueue, CallError, Refusal, request_id};
-use std::sync::{Arc, Mutex};
+use std::assert_matches;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
@@ -46,13 +48,13 @@ impl Squarer {
     }
 
     fn batches(&self) -> Vec<Vec<u64>> {
-        self.batches.lock().unwrap().clone()
+        self.batches.lock().clone()
     }
 }
 
 async fn square(squarer: Data<Squarer>, batch: web::Json<Vec<u64>>) -> Result<web::Json<Vec<u64>>, Refusal> {
-    squarer.batches.lock().unwrap().push(batch.clone());
-    squarer.ids.lock().unwrap().push(request_id::current().unwrap().to_string());
+    squarer.batches.lock().push(batch.clone());
+    squarer.ids.lock().push(request_id::current().unwrap().to_string());
     squarer.arrived.add_permits(1);
     squarer.open.acquire().await.unwrap().forget();
     if batch.contains(&13) {
@@ -197,13 +199,11 @@ async fn an_error_of_a_call_is_returned_to_all_its_callers_and_the_queue_continu
     squarer.open.add_permits(3);
 
     for answer in unlucky.await {
-        assert!(
-            matches!(&answer, Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::Refused),
-            "{answer:?}"
-        );
+        assert_matches!(&answer, Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::Refused,
+            "{answer:?}");
     }
     for answer in short.await {
-        assert!(matches!(&answer, Err(CallError::Malformed { reason, .. }) if reason == "2 answers to 3 requests"));
+        assert_matches!(&answer, Err(CallError::Malformed { reason, .. }) if reason == "2 answers to 3 requests");
     }
     assert_eq!((first.await, batch_queue.ask(5).await), (Ok(1), Ok(25)));
     running.stop().await;
@@ -215,7 +215,7 @@ async fn all_callers_learn_that_the_replica_is_unreachable() {
     let batch_queue: BatchQueue<u64, u64> = BatchQueue::new(caller(&secrets()), absent, "/", BatchLimits::default());
     for answer in join_all((0..20).map(|number| batch_queue.ask(number))).await {
         let error = answer.unwrap_err();
-        assert!(matches!(error, CallError::Unreachable { .. }), "{error}");
+        assert_matches!(error, CallError::Unreachable { .. });
     }
 }
 
@@ -224,6 +224,6 @@ async fn a_single_request_keeps_its_request_id() {
     let squarer = Squarer::new(1);
     let (running, batch_queue) = squarer.start();
     assert_eq!(request_id::with_request_id("trip-1".parse().unwrap(), batch_queue.ask(3)).await, Ok(9));
-    assert_eq!(*squarer.ids.lock().unwrap(), ["trip-1"]);
+    assert_eq!(*squarer.ids.lock(), ["trip-1"]);
     running.stop().await;
 }

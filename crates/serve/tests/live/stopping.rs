@@ -4,6 +4,7 @@ use crate::stage::{WAIT_TIMEOUT, bind, client, member, refused, secrets, start, 
 use actix_web::web::{self, Data, ServiceConfig};
 use serde_json::Value;
 use serve::{Limits, ServeError};
+use std::assert_matches;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
@@ -86,7 +87,7 @@ async fn the_error_for_a_port_in_use_states_the_remedy() {
     let first = start(member("orderA", 0), &secrets, |_: &mut ServiceConfig| {});
     let second = member("orderB", first.member.port);
     let error = bind(&second, &secrets, |_: &mut ServiceConfig| {}).err().unwrap();
-    assert!(matches!(error, ServeError::PortInUse { .. }));
+    assert_matches!(error, ServeError::PortInUse { .. });
     let actual = error.to_string();
     for part in ["orderB", &first.member.address(), "in use", "env.cfg"] {
         assert!(actual.contains(part), "{actual}");
@@ -100,7 +101,7 @@ async fn an_address_of_another_machine_has_its_own_error() {
     // 192.0.2.0/24 is reserved for documentation, so no machine has this address.
     elsewhere.host = "192.0.2.1".parse().unwrap();
     let error = bind(&elsewhere, &secrets(), |_: &mut ServiceConfig| {}).err().unwrap();
-    assert!(matches!(error, ServeError::AddressNotHere { .. }), "{error}");
+    assert_matches!(error, ServeError::AddressNotHere { .. });
 }
 
 #[tokio::test(flavor = "multi_thread")]

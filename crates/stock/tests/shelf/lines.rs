@@ -3,6 +3,7 @@
 use domain::sale::{Basket, Line, Purchase, Refused};
 use domain::{Buyer, ItemId, OrderId, Quantity, Shortfall};
 use journal::ActorId;
+use std::assert_matches;
 use std::time::Duration;
 use stock::command::{Holder, Lack, NotSold, TransferAnswer};
 use stock::peer_sales::{Ask, PeerSaleStep, SaleWithPeers};
@@ -108,7 +109,7 @@ fn units_of_all_lines_are_fetched_in_one_request() {
     let Sold::Now(sell) = shop.a.sell(&purchase, 0) else { panic!("everything is here") };
     shop.write(A, &sell);
     assert_eq!([1, 2, 3].map(|item| shop.count(item)), [0, 0, 0]);
-    assert!(matches!(shop.b.sell(&purchase, 0), Sold::Before(_)), "the same order is the same sale everywhere");
+    assert_matches!(shop.b.sell(&purchase, 0), Sold::Before(_), "the same order is the same sale everywhere");
 }
 
 #[test]

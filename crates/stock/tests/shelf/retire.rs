@@ -4,6 +4,7 @@ use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
 use domain::{Buyer, ItemId, Money, OrderId, OrderNumber};
 use journal::ActorId;
 use proptest::prelude::*;
+use std::assert_matches;
 use std::collections::BTreeSet;
 use stock::{ConservationError, Numbers, Op, Shelf};
 use uuid::Uuid;
@@ -67,7 +68,7 @@ fn a_sale_that_is_adopted_brings_its_own_units_and_leaves_mine_alone() {
 fn units_that_lost_actors_gave_each_other_unseen_are_found_among_all_of_them() {
     let mut shelf = shelf(&[(LOST, 3), (ALSO_LOST, 3)]);
     let ops = shelf.adopt(&placed(1, LOST, 5), &[ALSO_LOST, LOST], &NONE).expect("together they had enough");
-    assert!(matches!(ops.first(), Some(Op::Inherit { from: LOST, cum: 3, .. })), "the seller's first: {ops:?}");
+    assert_matches!(ops.first(), Some(Op::Inherit { from: LOST, cum: 3, .. }), "the seller's first: {ops:?}");
     apply(&mut shelf, ops);
     assert_eq!((units(&shelf, ME), units(&shelf, LOST), units(&shelf, ALSO_LOST)), (0, 0, 1));
 }

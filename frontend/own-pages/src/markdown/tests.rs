@@ -3,6 +3,7 @@
 use super::*;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use std::assert_matches;
 
 const PHOTO: &str = "000102030405060708090a0b0c0d0e0f-600x400";
 
@@ -86,7 +87,7 @@ fn assert_harmless(html: &str) {
                 "href=" if value.starts_with('/') => assert!(!value.starts_with("//"), "{html}"),
                 "href=" => {
                     let scheme = value.split_once(':').map(|(scheme, _)| scheme);
-                    assert!(matches!(scheme, Some("http" | "https" | "mailto" | "tel")), "{html}");
+                    assert_matches!(scheme, Some("http" | "https" | "mailto" | "tel"), "{html}");
                 }
                 "src=" | "srcset=" => assert!(value.starts_with("/static/brand/"), "{html}"),
                 "dir=" | "width=" | "height=" | "sizes=" | "alt=" | "loading=" => (),

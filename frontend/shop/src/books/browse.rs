@@ -19,10 +19,11 @@ use futures::{StreamExt, TryStreamExt};
 use session::Seen;
 
 use journal::Hash;
+use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::future::Future;
 use std::pin::pin;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tier_clients::cache::{Age, BookList, BookUpdate, Cache, Flight, ListKey, SingleFlight};
 use tier_clients::catalogs::{Catalogs, CatalogsError};

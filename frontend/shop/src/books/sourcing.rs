@@ -5,12 +5,13 @@ use domain::supplier::Supplier;
 use domain::supply::{Availability, Source, Supply};
 use domain::waiting::{AwaitedLine, Expectation};
 use domain::{ItemId, ItemState, Money};
+use parking_lot::RwLock;
 use public_api::v1;
 use public_api::waiting::BookSupply;
 use serve::clock;
 use settings::{SettingsStore, ShopSettings};
 use std::collections::BTreeMap;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 use std::time::Duration;
 use text::StockWords;
 use tier_clients::catalogs::Catalogs;
@@ -43,13 +44,13 @@ impl Sourcing {
                 }
                 lists.extend(newest.map(|list| (supplier.name.clone(), list)));
             }
-            *self.lists.write().unwrap_or_else(PoisonError::into_inner) = lists;
+            *self.lists.write() = lists;
             tokio::time::sleep(INTERVAL).await;
         }
     }
 
     fn list(&self, supplier: &Supplier) -> Option<Arc<SupplierList>> {
-        let lists = self.lists.read().unwrap_or_else(PoisonError::into_inner);
+        let lists = self.lists.read();
         supplier.names().find_map(|name| lists.get(name)).cloned()
     }
 

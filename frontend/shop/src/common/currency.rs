@@ -1,11 +1,11 @@
 //! The currency of the shop. Catalogs store it; a frontend names its own setting to them, and follows what they report.
 
 use domain::{Problem, ProblemKind};
+use parking_lot::RwLock;
 use payments::stripe::{currency_for, minimum_cents};
 use serve::fleet::{Seen, State};
 use serve::{Caller, Fleet};
 use std::ops::Deref;
-use std::sync::{PoisonError, RwLock};
 use std::time::Duration;
 use wire::currency::{DEFAULT_SIGN, ShopCurrency};
 use wire::paths;
@@ -48,7 +48,7 @@ impl Currency {
 
     /// Whether anybody has chosen the currency, at the desk or with `SHOP_CURRENCY`.
     pub fn is_chosen(&self) -> bool {
-        let reported = *self.reported.read().unwrap_or_else(PoisonError::into_inner);
+        let reported = *self.reported.read();
         self.named.is_some() || reported.is_some_and(|(_, chosen_ms, _)| chosen_ms > 0)
     }
 
@@ -108,7 +108,7 @@ impl Currency {
     }
 
     fn sign(&self) -> Option<&'static str> {
-        let reported = || self.reported.read().unwrap_or_else(PoisonError::into_inner).map(|(.., sign)| sign);
+        let reported = || self.reported.read().map(|(.., sign)| sign);
         // The first request may come before the first look at the reports.
         if self.named.is_none() && reported().is_none() {
             self.read_reports();
@@ -130,7 +130,7 @@ impl Currency {
     }
 
     fn learn(&self, ShopCurrency { is_from_desk, chosen_ms, sign }: ShopCurrency) {
-        let mut reported = self.reported.write().unwrap_or_else(PoisonError::into_inner);
+        let mut reported = self.reported.write();
         if *reported < Some((is_from_desk, chosen_ms, sign.as_str())) {
             // Pages borrow the sign without a lock, so it is never freed. It changes only when an operator names another.
             *reported = Some((is_from_desk, chosen_ms, sign.leak()));

@@ -1,8 +1,8 @@
 //! Limits how many wrong discount codes and gift cards a visitor can try.
 
+use parking_lot::Mutex;
 use serve::clock;
 use session::rate_limiter::{Address, RateLimited, RateLimiter};
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 /// The different codes that one visitor may try at once, and the time after which they may try another one.
@@ -35,7 +35,7 @@ impl Guesses {
     pub(crate) fn count(&self, typed: &str, from: Option<Address>) -> Result<(), RateLimited> {
         let Some(from) = from else { return Ok(()) };
         let (guess, now_ms) = ((from, letters(typed)), clock::steady_ms());
-        let repeats = self.repeats.lock().unwrap_or_else(PoisonError::into_inner);
+        let repeats = self.repeats.lock();
         if repeats.take(&guess, now_ms).is_err() {
             return Ok(());
         }

@@ -1,9 +1,10 @@
 //! Limits how many open pages a frontend updates at the same time, and ends their streams when the server stops.
 
+use parking_lot::Mutex;
 use serve::Readiness;
 use session::rate_limiter::Address;
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 /// The open pages of one kind that a frontend updates. Clones share the places.
 #[derive(Clone)]
@@ -45,7 +46,7 @@ impl Watchers {
 
     /// Returns a place for a page that a visitor at this address has opened; `None` if a limit is reached.
     pub fn place(&self, by: Address) -> Option<WatcherPermit> {
-        let mut taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut taken = self.taken.lock();
         let at_address = taken.at.get(&by).copied().unwrap_or(0);
         let has_own_share = matches!(by, Address::Own(_)) && at_address >= self.most.at_one_address;
         if taken.in_all >= self.most.in_all || has_own_share {
@@ -59,7 +60,7 @@ impl Watchers {
 
 impl Drop for WatcherPermit {
     fn drop(&mut self) {
-        let mut taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut taken = self.taken.lock();
         taken.in_all -= 1;
         let left = taken.at.remove(&self.by).map_or(0, |places| places - 1);
         if left > 0 {

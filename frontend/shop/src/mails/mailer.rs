@@ -7,11 +7,12 @@ use domain::OrderNumber;
 use domain::account::Email;
 use domain::event::MailOutcome;
 use mail::{Cause, Connection, Letter, SendError, ServerError, Stage};
+use parking_lot::Mutex;
 use serve::clock;
 use session::rate_limiter::{Address, RateLimited};
 use settings::appearance::Rendition;
 use settings::{Setting, SettingsStore, ShopSettings};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use text::{Link, Texts};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
@@ -95,7 +96,7 @@ impl Mailer {
 
     /// Returns how the mail server has answered.
     pub fn status(&self) -> MailStatus {
-        let backoff = self.backoff();
+        let backoff = self.backoff.lock();
         let failure = backoff.server_error().map(|error| (clock::wall_ms(backoff.failed_ms), error.clone()));
         MailStatus { sent_ms: backoff.sent_ms.map_or(0, clock::wall_ms), failure }
     }
@@ -104,7 +105,7 @@ impl Mailer {
     /// failures expire.
     pub async fn recheck(&self) {
         let is_due = {
-            let mut backoff = self.backoff();
+            let mut backoff = self.backoff.lock();
             backoff.expire(clock::steady_ms());
             let is_idle = !backoff.is_paused(clock::steady_ms().saturating_sub(RETRY_GRACE_MS));
             is_idle && backoff.server_error().is_some_and(|error| error.stage <= Stage::Login)
@@ -113,7 +114,7 @@ impl Mailer {
         let Some(sender) = settings.sender().filter(|_| is_due && self.login.try_lock().is_ok()) else { return };
         match Box::pin(sender.connect()).await {
             Ok(_) => self.resume(),
-            Err(error) => _ = self.backoff().record("", None, Err(Failure::Smtp(error)), clock::steady_ms()),
+            Err(error) => _ = self.backoff.lock().record("", None, Err(Failure::Smtp(error)), clock::steady_ms()),
         }
     }
 
@@ -211,7 +212,7 @@ impl Mailer {
 
     /// Returns `None` if the mail needs a new connection: none is idle, or the server takes no further mail over it.
     async fn send_over_idle_connection(&self, letter: &Letter) -> Option<Result<(), SendError>> {
-        let (connection, settings) = self.idle().pop()?;
+        let (connection, settings) = self.idle.lock().pop()?;
         if settings != self.settings.current() || self.is_paused() {
             connection.close().await;
             return None;
@@ -229,20 +230,16 @@ impl Mailer {
         letter: Letter,
     ) -> Result<(), SendError> {
         let connection = Box::pin(connection.send_and_keep(letter)).await?;
-        self.idle().extend(connection.map(|connection| (connection, settings)));
+        self.idle.lock().extend(connection.map(|connection| (connection, settings)));
         Ok(())
     }
 
     /// Closes the connections that no mail is using.
     pub(crate) async fn close_idle_connections(&self) {
-        let idle = std::mem::take(&mut *self.idle());
+        let idle = std::mem::take(&mut *self.idle.lock());
         for (connection, _) in idle {
             connection.close().await;
         }
-    }
-
-    fn idle(&self) -> MutexGuard<'_, Vec<(Connection, Arc<ShopSettings>)>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Records the result of an attempt.
@@ -250,17 +247,17 @@ impl Mailer {
         if let Err(failure) = &result {
             tracing::warn!(number = order.map(|number| number.0), ?failure, "an email was not sent");
         }
-        self.backoff().record(id, order, result, clock::steady_ms())
+        self.backoff.lock().record(id, order, result, clock::steady_ms())
     }
 
     /// Whether all mails wait, because the server has failed.
     pub fn is_paused(&self) -> bool {
-        self.backoff().is_paused(clock::steady_ms())
+        self.backoff.lock().is_paused(clock::steady_ms())
     }
 
     /// Ends the pause.
     pub(crate) fn resume(&self) {
-        self.backoff().resume();
+        self.backoff.lock().resume();
         self.resumptions.send_replace(());
     }
 
@@ -283,7 +280,7 @@ impl Mailer {
                 (!self.settings.current().is_rehearsal()).then(|| texts.mail_errors().no_server().into()),
             );
         }
-        let backoff = self.backoff();
+        let backoff = self.backoff.lock();
         let mut alarms = Vec::new();
         for (failure, orders) in backoff.deferred_orders(clock::steady_ms()) {
             let reason = match failure {
@@ -294,9 +291,5 @@ impl Mailer {
             alarms.push(texts.mail_errors().deferred_orders(orders, &reason));
         }
         alarms
-    }
-
-    fn backoff(&self) -> MutexGuard<'_, Backoff> {
-        self.backoff.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -8,11 +8,12 @@ use domain::OrderNumber;
 use domain::online_payment::PAYMENT_WINDOW_MS;
 use domain::order::Order;
 use order_rules::online_payment::payment_url;
+use parking_lot::{Mutex, MutexGuard};
 use payments::stripe::{Stripe, StripeApi, currency_for};
 use payments::{Failure, Item, Provider as _, SessionRequest};
 use settings::{SettingsStore, ShopSettings};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use unreadable::UnreadableAnswers;
 use uuid::Uuid;
@@ -168,7 +169,7 @@ impl Payments {
 
     /// Finds out whether the refusal of an order's session is one of the whole account. Each order causes one test.
     pub(crate) async fn examine_refusal(&self, key: &str, number: OrderNumber) {
-        let is_new = !locked(&self.troubles).contains_key(&number);
+        let is_new = !self.troubles.lock().contains_key(&number);
         if is_new && !self.is_refusing() {
             // The status has the result.
             drop(self.test_key(key).await);
@@ -199,7 +200,7 @@ impl Payments {
 
     /// An order whose payment keeps failing for a reason of its own.
     pub fn troubled_order(&self) -> Option<(OrderNumber, Failure)> {
-        let troubles = locked(&self.troubles);
+        let troubles = self.troubles.lock();
         let trouble = troubles.iter().find(|(_, (at, _))| at.elapsed() < TROUBLE_LIFETIME);
         trouble
             .map(|(number, (_, failure))| (*number, failure.clone()))
@@ -212,7 +213,7 @@ impl Payments {
     }
 
     pub(crate) fn unreadable(&self) -> MutexGuard<'_, UnreadableAnswers> {
-        locked(&self.unreadable)
+        self.unreadable.lock()
     }
 
     pub(crate) fn provider(&self, key: &str) -> Stripe {
@@ -234,9 +235,10 @@ impl Payments {
                     matches!(failure, Failure::Unavailable(_) | Failure::Unreadable(_) | Failure::BadKey(_))
                 }),
             );
-        } else if let Some(last) = locked(&self.last)
-            .as_mut()
-            .filter(|last| last.key == key && matches!(failure, Some(Failure::Unavailable(_) | Failure::Unreadable(_))))
+        } else if let Some(last) =
+            self.last.lock().as_mut().filter(|last| {
+                last.key == key && matches!(failure, Some(Failure::Unavailable(_) | Failure::Unreadable(_)))
+            })
         {
             last.at = Instant::now();
         }
@@ -247,7 +249,7 @@ impl Payments {
         if self.settings.current().stripe_key() != Some(key) {
             return;
         }
-        let mut last = locked(&self.last);
+        let mut last = self.last.lock();
         let had_failed = last.as_ref().is_some_and(|last| last.failure.is_some());
         let at = Instant::now();
         let since = last
@@ -266,7 +268,7 @@ impl Payments {
 
     /// Notes how the work on an order has ended. Staff can do nothing about a used key: that order lapses unpaid.
     pub(crate) fn observe_order(&self, number: OrderNumber, failure: Option<&Failure>) {
-        let mut troubles = locked(&self.troubles);
+        let mut troubles = self.troubles.lock();
         troubles.retain(|_, (at, _)| at.elapsed() < TROUBLE_LIFETIME);
         match failure {
             Some(failure @ (Failure::Refused { .. } | Failure::Unknown | Failure::BadKey(_))) => {
@@ -287,7 +289,7 @@ impl Payments {
             report_failing(false);
             return Status::Off;
         };
-        let last = locked(&self.last);
+        let last = self.last.lock();
         let is_over = |last: &Observation| {
             matches!(last.failure, Some(Failure::Unavailable(_))) && last.at.elapsed() > OUTAGE_LIFETIME
         };
@@ -299,7 +301,9 @@ impl Payments {
     /// Starts a check unless the last result is recent. Returns whether one is under way.
     fn renew(self: &Arc<Self>, max_age: Duration) -> bool {
         let Some(key) = self.settings.current().stripe_key().map(str::to_owned) else { return false };
-        let is_recent = locked(&self.last)
+        let is_recent = self
+            .last
+            .lock()
             .as_ref()
             .is_some_and(|last| last.key == key && last.at.elapsed() < last.lifetime().min(max_age));
         if is_recent {
@@ -329,10 +333,6 @@ pub(crate) fn report_failing(is_failing: bool) {
 /// The failure of a provider for which a page has stopped waiting.
 pub(crate) fn timeout() -> Failure {
     Failure::Unavailable("no answer in time".into())
-}
-
-fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Returns the smallest online payment in cents, if this total is below it. An order that costs nothing needs no payment.

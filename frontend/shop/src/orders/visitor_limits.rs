@@ -11,11 +11,12 @@ use domain::order::Order;
 use domain::{DAY_MS, Fulfilment, HOUR_MS, MINUTE_MS, OrderId, VisitorLimit};
 use futures::future::join_all;
 use order_rules::unpaid::unpaid_copies;
+use parking_lot::Mutex;
 use serve::clock;
 use session::allowances::{Allowances, Demand, EntryId, Holding, SenderCode};
 use session::rate_limiter::{Address, RateLimiter};
 use std::net::IpAddr;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 /// How often one visitor at a limit can make the shop look up their orders: burst, and interval of one more time.
@@ -103,7 +104,7 @@ impl VisitorLimits {
 
     /// Whether earlier orders have kept a visitor from ordering in the last hours, and the limit has not been raised since.
     pub fn has_refused_lately(&self) -> bool {
-        self.last_refusal().is_some_and(|refusal| {
+        self.last_refusal.lock().is_some_and(|refusal| {
             clock::steady_ms() < refusal.at_ms + REFUSAL_MS && self.max_copies() <= refusal.max_copies
         })
     }
@@ -111,9 +112,9 @@ impl VisitorLimits {
     /// Ends the count of an order, unless its purchase may have succeeded.
     pub(crate) fn finish_order(&self, entry: EntryId, may_exist: bool) {
         if may_exist {
-            self.allowances().keep(entry);
+            self.allowances.lock().keep(entry);
         } else {
-            self.allowances().give_back(entry);
+            self.allowances.lock().give_back(entry);
         }
     }
 
@@ -126,13 +127,13 @@ impl VisitorLimits {
         }
         let demand = Demand { network: Some(network), mailbox: Some(self.mailbox_code(to)), order: None, copies: 0 };
         let entry = self.decide(&demand, |all, max_copies, now_ms| all.take(demand, max_copies, now_ms)).await?;
-        self.allowances().keep(entry);
+        self.allowances.lock().keep(entry);
         Ok(())
     }
 
     /// Returns an address that several of the last day's customers have shared.
     pub fn shared_address(&self) -> Option<IpAddr> {
-        let orders = (*self.shared_orders())?;
+        let orders = (*self.shared_orders.lock())?;
         let is_recent = clock::steady_ms() < orders.last_ms + SHARED_ORDER_MS;
         (is_recent && orders.count >= MIN_SHARED_ORDERS).then_some(orders.last_ip)
     }
@@ -168,14 +169,14 @@ impl VisitorLimits {
         demand: &Demand,
         rule: impl Fn(&mut Allowances, u32, u64) -> Result<T, VisitorLimit>,
     ) -> Result<T, VisitorLimit> {
-        let apply = || rule(&mut self.allowances(), self.max_copies(), clock::steady_ms());
+        let apply = || rule(&mut self.allowances.lock(), self.max_copies(), clock::steady_ms());
         let result = apply();
         // A warning must not use up the lookups that an order needs.
         let key = (demand.network.or(demand.mailbox), demand.order.is_some());
         if result.is_ok() || self.lookups.take(&key, clock::steady_ms()).is_err() {
             return result;
         }
-        let orders = self.allowances().orders_against(demand);
+        let orders = self.allowances.lock().orders_against(demand);
         join_all(orders.into_iter().map(|order| self.update(order))).await;
         apply()
     }
@@ -184,7 +185,7 @@ impl VisitorLimits {
     fn record_refusal(&self, limit: VisitorLimit) {
         let max_copies = self.max_copies();
         if matches!(limit, VisitorLimit::Recipients | VisitorLimit::Network { .. } | VisitorLimit::Mailbox) {
-            *self.last_refusal() = Some(Refusal { at_ms: clock::steady_ms(), max_copies });
+            *self.last_refusal.lock() = Some(Refusal { at_ms: clock::steady_ms(), max_copies });
         }
     }
 
@@ -193,10 +194,10 @@ impl VisitorLimits {
         match self.reader.orders.order(id).await {
             Ok(receipt) => {
                 let holding = self.holding(&receipt.order).await;
-                self.allowances().update(id, holding);
+                self.allowances.lock().update(id, holding);
             }
             Err(OrderLookupError::Unknown) => {
-                self.allowances().forget_unknown(id, clock::steady_ms().saturating_sub(PURCHASE_MS));
+                self.allowances.lock().forget_unknown(id, clock::steady_ms().saturating_sub(PURCHASE_MS));
             }
             Err(OrderLookupError::Unreachable) => (),
         }
@@ -216,24 +217,12 @@ impl VisitorLimits {
 
     fn record_shared_order(&self, ip: IpAddr) {
         let now_ms = clock::steady_ms();
-        let mut orders = self.shared_orders();
+        let mut orders = self.shared_orders.lock();
         let earlier = orders.filter(|orders| now_ms < orders.last_ms + SHARED_ORDER_MS);
         let count = earlier.map_or(1, |orders| orders.count.saturating_add(1));
         if count == MIN_SHARED_ORDERS {
             tracing::warn!(%ip, "customers share one address, so it has no limits: see trusted_proxies in docs/server/https.md");
         }
         *orders = Some(SharedOrders { count, last_ip: ip, last_ms: now_ms });
-    }
-
-    fn allowances(&self) -> MutexGuard<'_, Allowances> {
-        self.allowances.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn last_refusal(&self) -> MutexGuard<'_, Option<Refusal>> {
-        self.last_refusal.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn shared_orders(&self) -> MutexGuard<'_, Option<SharedOrders>> {
-        self.shared_orders.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -74,6 +74,7 @@ mod tests {
     use super::*;
     use cluster::Secrets;
     use serve::State;
+    use std::assert_matches;
     use std::fs;
 
     const CFG: &str = "frontend_ip=127.0.0.1\nfrontend_port=1\ncatalogA_ip=127.0.0.1\ncatalogA_port=2\n\
@@ -95,7 +96,7 @@ mod tests {
         let statuses = census.statuses(Tier::Catalog, &fleet).await;
         let seen: Vec<_> = statuses.iter().map(|status| (status.name(), status.in_fleet, status.written)).collect();
         assert_eq!(seen, [("catalogA", true, true), ("catalogB", false, true)]);
-        assert!(matches!(statuses[1].seen.state, State::Down(_)), "{statuses:?}");
+        assert_matches!(statuses[1].seen.state, State::Down(_), "{statuses:?}");
         fs::write(&path, CFG.replace("catalogA", "catalogC")).expect("written");
         let statuses = census.statuses(Tier::Catalog, &fleet).await;
         let seen: Vec<_> = statuses.iter().map(|status| (status.name(), status.in_fleet, status.written)).collect();

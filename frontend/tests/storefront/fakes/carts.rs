@@ -27,7 +27,7 @@ pub(crate) fn cart(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfi
 
 impl Replica {
     fn held<T>(&self, use_it: impl FnOnce(&mut Held) -> T) -> T {
-        use_it(self.world.objects.lock().expect("no panic").entry(self.name.clone()).or_default())
+        use_it(self.world.objects.lock().entry(self.name.clone()).or_default())
     }
 }
 
@@ -42,18 +42,18 @@ pub(crate) fn merged<'a>(states: impl IntoIterator<Item = &'a Held>) -> Held {
 impl World {
     /// Returns the objects as all cart replicas together know them.
     pub(crate) fn all_objects(&self) -> Held {
-        merged(self.objects.lock().expect("no panic").values())
+        merged(self.objects.lock().values())
     }
 
     /// Replaces the objects of all cart replicas.
     pub(crate) fn set_objects(&self, held: &Held) {
         let replicas = ["cartA", "cartB", "cartC"].map(|name| (name.to_owned(), held.clone()));
-        *self.objects.lock().expect("no panic") = replicas.into();
+        *self.objects.lock() = replicas.into();
     }
 
     /// Returns a cart replica's copy of an object.
     pub(crate) fn object(&self, replica: &str, key: &Key) -> Option<Object> {
-        self.objects.lock().expect("no panic").get(replica)?.get(key).cloned()
+        self.objects.lock().get(replica)?.get(key).cloned()
     }
 
     /// Returns the number of objects that have an account or a reference to one, as all cart replicas together know them.
@@ -71,14 +71,14 @@ impl World {
             Content::Counters { items } => items.values().any(|line| line.fields.contains_key("password")),
             Content::Elements { .. } => false,
         };
-        for held in self.objects.lock().expect("no panic").values_mut() {
+        for held in self.objects.lock().values_mut() {
             held.retain(|key, object| key.kind() != "account" || has_password(object));
         }
     }
 }
 
 async fn read(replica: Data<Replica>, _: Insider, requests: Json<Vec<ReadRequest>>) -> HttpResponse {
-    replica.world.object_reads.lock().expect("no panic").extend(requests.iter().map(|request| request.key.clone()));
+    replica.world.object_reads.lock().extend(requests.iter().map(|request| request.key.clone()));
     let had = |held: &Held, ask: &ReadRequest| ReadReply::Copy { object: held.get(&ask.key).cloned(), counts: true };
     let found: Vec<ReadReply> = replica.held(|held| requests.iter().map(|ask| had(held, ask)).collect());
     replica.answer(json(&found)).await
@@ -88,7 +88,7 @@ async fn merge(replica: Data<Replica>, _: Insider, merges: Json<Vec<Merge>>) -> 
     if replica.world.stalled_writes.try_update(SeqCst, SeqCst, |left| left.checked_sub(1)).is_ok() {
         return std::future::pending().await;
     }
-    let is_paused = |merge: &Merge| replica.world.paused_object.lock().expect("no panic").as_ref() == Some(&merge.key);
+    let is_paused = |merge: &Merge| replica.world.paused_object.lock().as_ref() == Some(&merge.key);
     while merges.iter().any(is_paused) {
         tokio::time::sleep(std::time::Duration::from_millis(5)).await;
     }

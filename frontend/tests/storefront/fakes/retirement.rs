@@ -9,7 +9,7 @@ use wire::retirement::{Done, Ended, RetirementRequest};
 const EACH: u64 = 5;
 
 pub(super) async fn retire(_: Operator, at: Data<Replica>, request: Json<RetirementRequest>) -> Json<Done> {
-    let mut left = at.world.left_behind.lock().expect("no panic");
+    let mut left = at.world.left_behind.lock();
     let replica = request.replicas.first().cloned().unwrap_or_default();
     let actors = vec![Ended { actor: actor(), replica, end: 7 }];
     let units = if request.dry_run { *left } else { EACH.min(*left) };

@@ -95,6 +95,7 @@ mod tests {
     use super::*;
     use fixtures::state;
     use proptest::prelude::*;
+    use std::assert_matches;
 
     /// The state of one book after `a` entries of one catalog and `b` of another. Equal numbers mean equal contents.
     fn at(a: u64, b: u64) -> ItemState {
@@ -159,7 +160,7 @@ mod tests {
 
     #[test]
     fn a_push_of_an_uncached_book_is_dropped() {
-        assert!(matches!(join(None, BookUpdate { state: at(1, 1), asked_at: None }), Joined::NotWanted));
+        assert_matches!(join(None, BookUpdate { state: at(1, 1), asked_at: None }), Joined::NotWanted);
     }
 
     #[test]

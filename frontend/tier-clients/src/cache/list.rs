@@ -6,9 +6,10 @@
 use crate::cache::{Book, Cache, list_body};
 use bytes::Bytes;
 use domain::ItemId;
+use parking_lot::Mutex;
 use serve::clock;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
 use wire::search::{SearchRequest, SearchResult};
 
@@ -123,7 +124,7 @@ impl BookList {
     pub fn body(&self, cache: &Cache, is_too_old: impl FnOnce(&[Arc<Book>]) -> bool) -> Bytes {
         // Read before the books: a change in between only makes the next request render again.
         let changes = self.changes.load(Ordering::Acquire);
-        let last = self.body.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let last = self.body.lock().clone();
         if let Some(body) = last
             && body.changes == changes
             && body.until_ms.is_none_or(|until_ms| clock::now_ms() < until_ms)
@@ -135,8 +136,7 @@ impl BookList {
         let now_ms = clock::now_ms();
         let until_ms = books.iter().filter_map(|book| book.state().next_price_change_ms(now_ms)).min();
         let bytes = list_body(books.iter().map(Arc::as_ref));
-        *self.body.lock().unwrap_or_else(PoisonError::into_inner) =
-            Some(Arc::new(Body { bytes: bytes.clone(), books, changes, until_ms }));
+        *self.body.lock() = Some(Arc::new(Body { bytes: bytes.clone(), books, changes, until_ms }));
         bytes
     }
 

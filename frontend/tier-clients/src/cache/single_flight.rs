@@ -6,11 +6,12 @@ use crate::serving_replica;
 use cluster::ReplicaName;
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, Shared};
+use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::future::Future;
 use std::hash::Hash;
 use std::pin::pin;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use tokio::sync::oneshot;
 
 /// A shared answer; `None` only if the request panicked or the process is stopping.
@@ -40,7 +41,7 @@ struct RemoveOnDrop<K: Hash + Eq, T> {
 
 impl<K: Hash + Eq, T> Drop for RemoveOnDrop<K, T> {
     fn drop(&mut self) {
-        self.in_progress.lock().unwrap_or_else(PoisonError::into_inner).remove(&self.key);
+        self.in_progress.lock().remove(&self.key);
     }
 }
 
@@ -71,7 +72,7 @@ where
         F: Future<Output = T> + Send + 'static,
     {
         let (answer, flight) = {
-            let mut in_progress = self.in_progress.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut in_progress = self.in_progress.lock();
             if let Some(flight) = in_progress.get(&key) {
                 return flight.clone();
             }

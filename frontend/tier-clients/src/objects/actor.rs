@@ -11,8 +11,9 @@
 
 use crdt::{Actor, Object};
 use moka::sync::Cache;
+use parking_lot::Mutex;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use uuid::Uuid;
 use wire::cart::{Key, shop_actor};
 
@@ -95,7 +96,7 @@ impl Actors {
     }
 
     fn seed(&self) -> Seed {
-        let mut seed = self.seed.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut seed = self.seed.lock();
         if self.evicted.swap(false, Ordering::AcqRel) {
             *seed = Seed::random();
         }

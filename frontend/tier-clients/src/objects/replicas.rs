@@ -9,11 +9,12 @@ use cluster::{Member, ReplicaName};
 use crdt::Object;
 use domain::{Problem, ProblemKind, timeouts};
 use futures::future::join_all;
+use parking_lot::RwLock;
 use quorum::Copies;
 use serve::recent::PerSecond;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 use std::time::Duration;
 use wire::cart::{Epoch, Key, KeyPage, Layout, Layouts, Merge, Merged, Places, ReadReply, ReadRequest};
 use wire::paths;
@@ -159,11 +160,11 @@ impl Replicas {
     /// Asks these replicas from now on. Some are only listed in ZooKeeper, so all calls are encrypted.
     pub(super) fn replace(&self, members: Vec<Member>) {
         let connected = Arc::new(Connected::to(&self.caller().encrypting(), members));
-        *self.connected.write().unwrap_or_else(PoisonError::into_inner) = connected;
+        *self.connected.write() = connected;
     }
 
     fn connected(&self) -> Arc<Connected> {
-        Arc::clone(&self.connected.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.connected.read())
     }
 
     /// Returns the replicas and their states.
@@ -300,7 +301,7 @@ impl Replicas {
     }
 
     fn cached_layouts(&self) -> Arc<CachedLayouts> {
-        Arc::clone(&self.cached.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.cached.read())
     }
 
     fn behind(&self, layouts: &Layouts) -> ReplicaError {
@@ -310,7 +311,7 @@ impl Replicas {
 
     /// Merges the layouts that a replica knows into the known ones.
     fn learn(&self, layouts: &Layouts) {
-        let mut cached = self.cached.write().unwrap_or_else(PoisonError::into_inner);
+        let mut cached = self.cached.write();
         let mut joined = cached.layouts.clone();
         if joined.join(layouts) {
             tracing::info!(epoch = %joined.epoch(), "learnt newer layouts of the cart tier");

@@ -3,8 +3,8 @@
 use cluster::{Member, ReplicaName};
 use domain::order::Outcome;
 use domain::sale::Refused;
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 /// Time for which a replica is asked last after such a refusal.
@@ -27,12 +27,12 @@ impl RecentRefusals {
     pub(super) fn note(&self, replica: &ReplicaName, outcome: &Outcome, now: Instant) {
         match outcome {
             Err(Refused::NotNow { status: 507, .. }) => {
-                self.refused_at().insert(replica.clone(), (now, Cause::FullDisk));
+                self.0.lock().insert(replica.clone(), (now, Cause::FullDisk));
             }
             Err(Refused::NotNow { .. } | Refused::Unsure { .. }) => {
-                self.refused_at().insert(replica.clone(), (now, Cause::Failure));
+                self.0.lock().insert(replica.clone(), (now, Cause::Failure));
             }
-            Ok(_) => drop(self.refused_at().remove(replica)),
+            Ok(_) => drop(self.0.lock().remove(replica)),
             _ => (),
         }
     }
@@ -48,17 +48,13 @@ impl RecentRefusals {
     }
 
     fn cause(&self, replica: &ReplicaName, now: Instant) -> Option<Cause> {
-        let (at, cause) = *self.refused_at().get(replica)?;
+        let (at, cause) = *self.0.lock().get(replica)?;
         (now.duration_since(at) < ASKED_LAST_FOR).then_some(cause)
     }
 
     /// Moves these replicas to the end; the others keep their order.
     pub(super) fn put_last(&self, members: &mut [Member], now: Instant) {
         members.sort_by_key(|member| self.cause(&member.name, now));
-    }
-
-    fn refused_at(&self) -> MutexGuard<'_, BTreeMap<ReplicaName, (Instant, Cause)>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -3,8 +3,8 @@
 use crate::round_robin::{RoundRobin, Traffic, Turn};
 use cluster::Member;
 use domain::OrderId;
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 #[derive(Debug, Default)]
 pub(super) struct PurchaseTurns(Mutex<State>);
@@ -47,7 +47,7 @@ impl PurchaseTurns {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 }
 

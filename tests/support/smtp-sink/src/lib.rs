@@ -1,9 +1,10 @@
 //! An SMTP server for tests. It keeps the mails in memory, and refuses addresses that begin with `unknown`. It accepts every
 //! login, and only commands in ASCII.
 
+use parking_lot::{Condvar, Mutex};
 use std::io::{self, BufRead as _, BufReader, Write as _};
 use std::net::{SocketAddr, TcpListener, TcpStream};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 /// A received mail.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -62,49 +63,45 @@ impl SmtpSink {
 
     /// All mails so far.
     pub fn mails(&self) -> Vec<Received> {
-        self.inbox().mails.clone()
+        self.inbox.lock().mails.clone()
     }
 
     /// Makes the server close the connection after it has stored a mail, so that the sender can't know the result.
     pub fn drop_answers(&self, drops: bool) {
-        self.inbox().drops_answers = drops;
+        self.inbox.lock().drops_answers = drops;
     }
 
     /// Makes the server hold back its answer after it has stored a mail.
     pub fn hold_answers(&self, holds: bool) {
-        self.inbox().holds_answers = holds;
+        self.inbox.lock().holds_answers = holds;
         self.release.notify_all();
     }
 
     /// Makes the server refuse further mails on a connection that has had so many.
     pub fn limit_mails_per_connection(&self, mails: usize) {
-        self.inbox().max_mails_per_connection = Some(mails);
+        self.inbox.lock().max_mails_per_connection = Some(mails);
     }
 
     /// Gives this reply to every command with this beginning. `.` is the end of a mail's content.
     pub fn refuse(&self, command: &str, reply: &str) {
-        self.inbox().refusals.push((command.into(), reply.into()));
+        self.inbox.lock().refusals.push((command.into(), reply.into()));
     }
 
     /// Undoes every [`refuse`](Self::refuse).
     pub fn stop_refusing(&self) {
-        self.inbox().refusals.clear();
+        self.inbox.lock().refusals.clear();
     }
 
     /// The number of commands so far with this beginning.
     pub fn count(&self, command: &str) -> usize {
-        self.inbox().commands.iter().filter(|line| line.starts_with(command)).count()
+        self.inbox.lock().commands.iter().filter(|line| line.starts_with(command)).count()
     }
 
     /// Records a command, and returns its refusal if there is one.
     fn refusal(&self, line: &str) -> Option<String> {
-        let mut inbox = self.inbox();
+        let mut inbox = self.inbox.lock();
         inbox.commands.push(line.into());
         inbox.refusals.iter().find(|(command, _)| line.starts_with(command)).map(|(_, reply)| reply.clone())
-    }
-
-    fn inbox(&self) -> MutexGuard<'_, Inbox> {
-        self.inbox.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn serve(&self, mut client: &TcpStream) -> Option<()> {
@@ -122,7 +119,7 @@ impl SmtpSink {
                 _ if !line.is_ascii() => "500 not ASCII".into(),
                 (_, "EHLO") => "250-sink\r\n250 AUTH PLAIN".into(),
                 (_, "AUTH") => "235 welcome".into(),
-                (_, "MAIL") if self.inbox().max_mails_per_connection == Some(mails) => "421 too many mails".into(),
+                (_, "MAIL") if self.inbox.lock().max_mails_per_connection == Some(mails) => "421 too many mails".into(),
                 (_, "RCPT") if to.starts_with("unknown") => format!("550 no mailbox {to}"),
                 (_, "DATA") => {
                     mails += 1;
@@ -139,9 +136,9 @@ impl SmtpSink {
         if let Some(refusal) = self.refusal(".") {
             return Some(refusal);
         }
-        let mut inbox = self.inbox();
+        let mut inbox = self.inbox.lock();
         inbox.mails.push(mail);
-        let inbox = self.release.wait_while(inbox, |inbox| inbox.holds_answers).ok()?;
+        self.release.wait_while(&mut inbox, |inbox| inbox.holds_answers);
         (!inbox.drops_answers).then(|| "250 ok".into())
     }
 }

@@ -11,6 +11,7 @@ use offsite::job::Job;
 use rand::rngs::SmallRng;
 use rand::seq::{IndexedRandom as _, SliceRandom as _};
 use rand::{RngExt as _, SeedableRng as _};
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::fs;
 use tests::commands::{back_up, beside, output_text, restore, succeeds};
@@ -95,7 +96,7 @@ impl World {
             Mishap::OldSnapshot => {
                 go_back_to(shop, snapshots[snapshots.len().saturating_sub(3)..].choose(random).expect("a snapshot"));
                 let refusal = job(minio, shop, Job::Resume).await;
-                assert!(matches!(refusal, Err(Cause::LostChanges | Cause::Outdated)), "{refusal:?}");
+                assert_matches!(refusal, Err(Cause::LostChanges | Cause::Outdated));
                 if random.random_bool(0.7) {
                     succeeds(shop, &["store", "accept-loss"]).await;
                 } else {

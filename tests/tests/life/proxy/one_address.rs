@@ -2,13 +2,13 @@
 
 use super::{TIMEOUT, assert_own_rate_limit, caddy_home, exhaust_rate_limit, server_program};
 use crate::TITLES;
+use parking_lot::Mutex;
 use reqwest::{Client, Method};
 use serde_json::json;
 use std::fs::{self, File};
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -167,12 +167,12 @@ impl Shop {
                 if answer.status == 200 { Ok(()) } else { Err(answer.to_string()) }
             })
             .await;
-            self.purchases.lock().expect("no panic").push(Instant::now());
+            self.purchases.lock().push(Instant::now());
         }
     }
 
     fn purchase_count(&self) -> usize {
-        self.purchases.lock().expect("no panic").len()
+        self.purchases.lock().len()
     }
 
     /// Waits until the customer has bought each title several times more.
@@ -188,8 +188,8 @@ impl Shop {
         cause();
         let holder = self.holder(capable);
         self.sells();
-        let times = self.purchases.lock().expect("no panic")[last_before..].to_vec();
-        let gap = times.windows(2).map(|pair| pair[1] - pair[0]).max().expect("purchases");
+        let times = self.purchases.lock()[last_before..].to_vec();
+        let gap = times.array_windows().map(|[earlier, later]| *later - *earlier).max().expect("purchases");
         eprintln!("{event}: at most {gap:.1?} without a purchase; machine {holder} has the address");
         assert!(gap < MAX_GAP, "{event}: {gap:?} without a purchase");
     }

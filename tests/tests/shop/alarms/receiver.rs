@@ -1,9 +1,10 @@
 //! A web server on a loopback port that plays the services behind `alarm_url`, `heartbeat_url` and `webhook_url`.
 
+use parking_lot::{Mutex, MutexGuard};
 use serde_json::Value;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Arc;
 use std::thread;
 
 /// The part of both URLs that no log and no page may show.
@@ -53,7 +54,7 @@ impl Receiver {
     }
 
     pub(super) fn inbox(&self) -> MutexGuard<'_, Inbox> {
-        self.inbox.lock().expect("no panic")
+        self.inbox.lock()
     }
 }
 
@@ -63,7 +64,7 @@ fn answer(mut stream: &TcpStream, inbox: &Mutex<Inbox>) -> io::Result<()> {
     let header = |name: &str| head.iter().find_map(|line| line.strip_prefix(name));
     let mut body = vec![0; header("content-length: ").and_then(|length| length.parse().ok()).unwrap_or(0)];
     reader.read_exact(&mut body)?;
-    let mut inbox = inbox.lock().expect("no panic");
+    let mut inbox = inbox.lock();
     let status = if header(&format!("GET /{SECRET} ")).is_some() {
         inbox.heartbeats += 1;
         200

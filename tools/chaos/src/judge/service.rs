@@ -43,7 +43,7 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
         if order.is_paid && order.invoices.is_empty() {
             missing(&mut invoices, "has no invoice");
         }
-        if order.mails.windows(2).any(|pair| pair[0] != pair[1]) {
+        if order.mails.array_windows().any(|[a, b]| a != b) {
             mails.push(format!("order {id} got its mail with different ids"));
         }
     }

@@ -107,6 +107,7 @@ fn stored(body: &Value) -> Option<ListAnswer> {
 mod tests {
     use super::*;
     use crdt::Context;
+    use std::assert_matches;
 
     #[test]
     fn a_success_must_say_what_it_should_and_only_a_definite_no_is_one() {
@@ -121,13 +122,13 @@ mod tests {
         assert_eq!(parse_answer(&put, 200, &body.to_string()), stored);
         let other = body.to_string().replace(&list.to_string(), &Uuid::from_u128(8).to_string());
         for text in [other, json!({"id": list.to_string(), "acks": 2}).to_string(), String::new()] {
-            assert!(matches!(parse_answer(&put, 200, &text), ListAnswer::Unknown { .. }), "{text}");
+            assert_matches!(parse_answer(&put, 200, &text), ListAnswer::Unknown { .. }, "{text}");
         }
         let no = json!({"detail": "nothing was changed", "definite": true});
         let refused = ListAnswer::Refused { status: 503, says: "nothing was changed".to_owned() };
         assert_eq!(parse_answer(&put, 503, &no.to_string()), refused);
         let maybe = json!({"detail": "no answer came", "definite": false});
-        assert!(matches!(parse_answer(&put, 503, &maybe.to_string()), ListAnswer::Unknown { .. }));
+        assert_matches!(parse_answer(&put, 503, &maybe.to_string()), ListAnswer::Unknown { .. });
         assert_eq!(parse_answer(&ListAsk::Read { list }, 200, &body.to_string()), ListAnswer::Shown(seen));
     }
 }

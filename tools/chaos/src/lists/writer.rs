@@ -10,12 +10,13 @@ use super::{ListAnswer, Put, Seen};
 use crate::error::ChaosError;
 use crate::fault::Replica;
 use crate::run_context::RunContext;
+use parking_lot::Mutex;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
 use std::collections::BTreeSet;
 use std::ops::Range;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use uuid::Uuid;
 
@@ -45,27 +46,23 @@ struct Lists {
 impl SharedLists {
     /// Returns the list to write to, or none if a new one must be created.
     fn latest(&self) -> Option<Uuid> {
-        let mut lists = self.lists();
+        let mut lists = self.0.lock();
         lists.writes += 1;
         lists.made.last().copied().filter(|_| lists.writes <= MAX_WRITES_PER_LIST)
     }
 
     fn add_list(&self, list: Uuid) {
-        let mut lists = self.lists();
+        let mut lists = self.0.lock();
         lists.made.push(list);
         lists.writes = 0;
     }
 
     fn is_new(&self, list: Uuid) -> bool {
-        !self.lists().made.contains(&list)
+        !self.0.lock().made.contains(&list)
     }
 
     fn any(&self, random: &mut StdRng) -> Option<Uuid> {
-        self.lists().made.choose(random).copied()
-    }
-
-    fn lists(&self) -> MutexGuard<'_, Lists> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock().made.choose(random).copied()
     }
 }
 

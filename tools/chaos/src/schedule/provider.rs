@@ -42,7 +42,7 @@ mod tests {
             for fault in ProviderFault::ALL {
                 assert!(spells.iter().any(|spell| spell.fault == Fault::Provider(fault)), "seed {seed}: {fault}");
             }
-            assert!(spells.windows(2).all(|pair| pair[0].to_ms < pair[1].from_ms), "seed {seed}");
+            assert!(spells.array_windows().all(|[a, b]| a.to_ms < b.from_ms), "seed {seed}");
         }
     }
 

@@ -96,7 +96,7 @@ impl Parted {
                 let request = self.shop.operator().request(Method::GET, cart, &format!("/objects/list/{id}"));
                 seen.push(Answer::to(request).await.has_status(200).json());
             }
-            let equal = seen.windows(2).all(|pair| pair[0] == pair[1]);
+            let equal = seen.array_windows().all(|[a, b]| a == b);
             if equal && seen.iter().all(|list| shown(list) == expected) { Ok(()) } else { Err(format!("{seen:?}")) }
         })
         .await;

@@ -4,13 +4,14 @@ use actix_web::dev::ServerHandle;
 use actix_web::web::{Data, Query};
 use actix_web::{App, HttpRequest, HttpResponse, HttpServer, web};
 use domain::{ItemId, Money, OrderId, OrderNumber};
+use parking_lot::Mutex;
 use public_api::classic::{Bought, BoughtOrder, Failure, Item, Items};
 use public_api::v1::{Book, Books};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use uuid::Uuid;
 
@@ -98,7 +99,7 @@ impl Shop {
 
     /// Returns the number of its orders.
     pub(crate) fn sold(&self) -> u64 {
-        self.books.orders.lock().expect("no panic").len() as u64
+        self.books.orders.lock().len() as u64
     }
 }
 
@@ -124,7 +125,7 @@ impl Shelf {
     }
 
     fn book(&self, id: u32) -> Item {
-        let count = self.left.lock().expect("no panic").get(&id).copied().unwrap_or(0);
+        let count = self.left.lock().get(&id).copied().unwrap_or(0);
         Item {
             id: ItemId(id),
             title: format!("Book {id}"),
@@ -137,7 +138,7 @@ impl Shelf {
 }
 
 async fn list(shelf: Data<Shelf>) -> HttpResponse {
-    let left = shelf.left.lock().expect("no panic").clone();
+    let left = shelf.left.lock().clone();
     let book = |(id, available): (u32, u64)| Book {
         title: format!("Book {id}"),
         topic: Some("measuring".to_owned()),
@@ -162,14 +163,14 @@ async fn search(shelf: Data<Shelf>, listed: Query<Listed>) -> HttpResponse {
 async fn buy(shelf: Data<Shelf>, query: Query<LookupQuery>, request: HttpRequest) -> HttpResponse {
     let number = shelf.count_request().await;
     let key = request.headers().get("idempotency-key").and_then(|key| key.to_str().ok()).expect("a key").to_owned();
-    let mut orders = shelf.orders.lock().expect("no panic");
+    let mut orders = shelf.orders.lock();
     let fresh = orders.len() as u64 + 1;
     let tenth = number % 10 == 9;
     let existing = orders.get(&key).copied().filter(|_| shelf.fault != Some(Fault::ForgetsKeys));
     let (order, first) = if let Some(order) = existing {
         (order, false)
     } else {
-        let mut left = shelf.left.lock().expect("no panic");
+        let mut left = shelf.left.lock();
         let left = left.entry(query.id).or_default();
         if *left == 0 && shelf.fault != Some(Fault::SellsTooMuch) {
             let gone = format!("The item with id {} is no longer present in the catalog server", query.id);

@@ -3,8 +3,8 @@
 use domain::Fulfilment;
 use domain::balance::BalanceChange;
 use domain::draw::BalanceEvent;
+use parking_lot::Mutex;
 use std::ops::{BitOr, BitOrAssign};
-use std::sync::{Mutex, PoisonError};
 
 /// An entry of a journal. Orders and actors are identified by their index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -87,7 +87,7 @@ pub(super) struct FactTable(Mutex<Vec<Fact>>);
 
 impl FactTable {
     pub(super) fn set(&self, facts: impl IntoIterator<Item = Fact>) -> Facts {
-        let mut table = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut table = self.0.lock();
         let mut set = Facts::default();
         for fact in facts {
             let position = table.iter().position(|other| *other == fact).unwrap_or_else(|| {
@@ -102,7 +102,7 @@ impl FactTable {
 
     /// Returns the facts of a set, sorted.
     pub(super) fn list(&self, set: Facts) -> Vec<Fact> {
-        let table = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let table = self.0.lock();
         let members = table.iter().enumerate().filter(|(position, _)| set.0 & (1 << position) != 0);
         let mut facts: Vec<Fact> = members.map(|(_, fact)| *fact).collect();
         facts.sort_unstable();

@@ -10,8 +10,9 @@ use domain::sale::RecordedSale;
 use order_rules::balances::checkout_refusal;
 use order_rules::events::with_event;
 use order_rules::ledger;
+use parking_lot::Mutex;
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use stock::{Numbers, Op, Shelf};
 
 /// An order as an order replica or a frontend knows it.
@@ -50,12 +51,12 @@ impl Views {
     }
 
     pub(super) fn order(&self, facts: Facts, order: usize) -> Arc<OrderView> {
-        let mut views = self.orders.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut views = self.orders.lock();
         Arc::clone(views.entry((facts, order)).or_insert_with(|| Arc::new(self.build_order_view(facts, order))))
     }
 
     pub(super) fn catalog(&self, facts: Facts, actor: usize) -> Arc<CatalogView> {
-        let mut views = self.catalogs.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut views = self.catalogs.lock();
         Arc::clone(views.entry((facts, actor)).or_insert_with(|| Arc::new(self.build_catalog_view(facts, actor))))
     }
 

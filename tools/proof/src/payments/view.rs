@@ -16,11 +16,12 @@ use order_rules::events::EventRequest;
 use order_rules::online_payment::steps::{self, PaymentStep};
 use order_rules::tasks::{self, Task};
 use order_rules::{advance_payment, online_payment};
+use parking_lot::Mutex;
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use uuid::Uuid;
 
 const BOOK: ItemId = ItemId(1);
@@ -280,7 +281,7 @@ impl Views {
     }
 
     pub(super) fn get(&self, knowledge: Knowledge) -> View {
-        let mut views = self.all.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut views = self.all.lock();
         let id = views.len();
         let build = |knowledge: &Knowledge| {
             let mut order = knowledge.to_order();

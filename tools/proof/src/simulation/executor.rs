@@ -3,12 +3,13 @@
 //!
 //! Every task belongs to a node. When the node's process dies, its tasks are dropped at their current await point.
 
+use parking_lot::Mutex;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::future::Future;
 use std::pin::Pin;
 use std::rc::Rc;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::task::{Context, Poll, Wake, Waker};
 use std::time::Duration;
 
@@ -37,14 +38,14 @@ struct Ready(Mutex<(VecDeque<TaskId>, BTreeSet<TaskId>)>);
 
 impl Ready {
     fn push(&self, task: TaskId) {
-        let mut ready = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut ready = self.0.lock();
         if ready.1.insert(task) {
             ready.0.push_back(task);
         }
     }
 
     fn pop(&self) -> Option<TaskId> {
-        let mut ready = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut ready = self.0.lock();
         let task = ready.0.pop_front()?;
         ready.1.remove(&task);
         Some(task)

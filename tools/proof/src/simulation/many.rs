@@ -2,10 +2,10 @@
 
 use super::life::{Life, live};
 use crate::catalog::Fault;
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Mutex, PoisonError};
 
 /// The results of many simulations.
 #[derive(Clone, Debug, Default)]
@@ -33,19 +33,19 @@ pub fn live_many(seeds: Range<u64>, fault: Fault, heard: impl Fn(u64, bool) + Sy
             scope.spawn(|| {
                 loop {
                     let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if seed >= seeds.end || lives.lock().unwrap_or_else(PoisonError::into_inner).broken.len() >= 10 {
+                    if seed >= seeds.end || lives.lock().broken.len() >= 10 {
                         return;
                     }
                     let life = live(seed, fault, false);
                     let whole = life.breaches.is_empty();
-                    let mut lives = lives.lock().unwrap_or_else(PoisonError::into_inner);
+                    let mut lives = lives.lock();
                     lives.add(life);
                     heard(lives.lives, whole);
                 }
             });
         }
     });
-    let mut lives = lives.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let mut lives = lives.into_inner();
     lives.broken.sort_by_key(|life| life.seed);
     lives
 }

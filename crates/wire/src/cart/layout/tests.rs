@@ -1,6 +1,7 @@
 //! Tests of layout changes: the known progress only grows, and all replicas end with the same layouts.
 
 use super::*;
+use std::assert_matches;
 
 fn holders(names: &[&str]) -> BTreeMap<String, Holder> {
     let holder = |name: &&str| ((*name).to_owned(), Holder { host: (*name).to_owned(), weight: 1 << 16 });
@@ -107,7 +108,7 @@ fn an_unfinished_change_can_be_replaced_and_a_completed_one_stays() {
     }
     assert!(settled.epoch() > back.epoch());
     assert_eq!(stuck.change(layout_request(&["A", "B", "C"])), Err(LayoutChangeError::Same));
-    assert!(matches!(from.change(layout_request(&[])), Err(LayoutChangeError::Bad(_))));
+    assert_matches!(from.change(layout_request(&[])), Err(LayoutChangeError::Bad(_)));
     let lost = LayoutRequest { lost: BTreeSet::from(["A".into()]), ..layout_request(&["A"]) };
     assert_eq!(from.change(lost), Err(LayoutChangeError::LostHolds("A".into())));
 }

@@ -9,7 +9,7 @@ use domain::{ItemId, ItemState, topic};
 use session::Seen;
 use std::collections::HashMap;
 use std::future::Future;
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 use std::time::Instant;
 use tier_clients::cache::{Book, BookList, ListKey};
 
@@ -200,13 +200,13 @@ impl Browse {
 
     /// Whether the last known topics say that no book has one. It asks no catalog.
     pub fn has_no_topics(&self) -> bool {
-        let cached = self.0.topics.lock().unwrap_or_else(PoisonError::into_inner);
+        let cached = self.0.topics.lock();
         cached.as_ref().is_some_and(|(topics, _)| !has_topics(topics))
     }
 
     /// Returns the topics that customers see, by name.
     pub async fn topics(&self) -> Answer<Found<Topics>> {
-        let cached = self.0.topics.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let cached = self.0.topics.lock().clone();
         let inner = Arc::clone(&self.0);
         let fetch = || {
             let inner = Arc::clone(&inner);
@@ -215,7 +215,7 @@ impl Browse {
                 let mut topics = inner.catalogs.topics().await?;
                 topics.retain(|count| count.topic != topic::SPECIAL_ORDER);
                 let topics = Arc::new(topics);
-                *inner.topics.lock().unwrap_or_else(PoisonError::into_inner) = Some((Arc::clone(&topics), asked_at));
+                *inner.topics.lock() = Some((Arc::clone(&topics), asked_at));
                 Ok(topics)
             }))
         };

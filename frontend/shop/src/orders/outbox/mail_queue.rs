@@ -14,10 +14,11 @@ use domain::{OperatorName, OrderId, Problem};
 use order_rules::events::EventRequest;
 use order_rules::tasks::Task;
 use order_rules::tasks::leases::{Claim, LeaseRequest, MAX_MAILS, RENEWAL_INTERVAL, TaskOrder};
+use parking_lot::{Mutex, MutexGuard};
 use serve::clock;
 use std::collections::BTreeSet;
 use std::convert::Infallible;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
@@ -47,7 +48,7 @@ impl UnfinishedMails {
     }
 
     fn tasks(&self) -> MutexGuard<'_, BTreeSet<(OrderId, Task)>> {
-        self.tasks.lock().unwrap_or_else(PoisonError::into_inner)
+        self.tasks.lock()
     }
 }
 

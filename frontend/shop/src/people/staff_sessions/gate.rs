@@ -182,6 +182,7 @@ fn cookie_with(value: String, https: bool) -> Cookie<'static> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
     use std::net::{IpAddr, Ipv4Addr};
 
     const NOW_MS: u64 = 1_800_000_000_000;
@@ -240,7 +241,7 @@ mod tests {
             );
         }
         let slowed = gate.sign_in("the token", ann(), from(), Uuid::nil(), NOW_MS, 0);
-        assert!(matches!(slowed, Err(DeskSignInError::RateLimited(_))), "also the right one");
+        assert_matches!(slowed, Err(DeskSignInError::RateLimited(_)), "also the right one");
         for right in ["the token", "of the replicas"] {
             assert!(gate.sign_in(right, ann(), from(), Uuid::nil(), NOW_MS, 10_000).is_ok(), "{right}");
         }

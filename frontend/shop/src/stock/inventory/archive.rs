@@ -2,7 +2,6 @@
 
 use super::Inventory;
 use domain::{ItemId, OperatorName, Problem};
-use std::sync::PoisonError;
 use std::time::{Duration, Instant};
 use tier_clients::cache::BookUpdate;
 use wire::item::{ArchiveRequest, BookListPage, BookListRequest, BookSelection, SampleCounts};
@@ -20,7 +19,7 @@ impl Inventory {
     ) -> Result<Vec<ItemId>, Problem> {
         let asked_at = Some(Instant::now());
         let changed = self.catalogs.archive(&ArchiveRequest { books, archived, by: by.clone() }).await;
-        *self.samples.lock().unwrap_or_else(PoisonError::into_inner) = None;
+        *self.samples.lock() = None;
         let mut ids = Vec::new();
         for state in changed? {
             ids.push(state.id);
@@ -36,7 +35,7 @@ impl Inventory {
 
     /// Returns the number of sample books on sale. It may be two seconds old, or older if no catalog answers.
     pub async fn samples(&self) -> Result<u64, Problem> {
-        let cached = *self.samples.lock().unwrap_or_else(PoisonError::into_inner);
+        let cached = *self.samples.lock();
         match cached {
             Some((samples, asked_at)) if asked_at.elapsed() < SAMPLES_TTL => Ok(samples),
             Some((samples, _)) => {
@@ -62,7 +61,7 @@ impl Inventory {
     }
 
     fn remember_samples(&self, samples: u64) {
-        *self.samples.lock().unwrap_or_else(PoisonError::into_inner) = Some((samples, Instant::now()));
+        *self.samples.lock() = Some((samples, Instant::now()));
     }
 
     /// Returns a page of the list of books that staff see.

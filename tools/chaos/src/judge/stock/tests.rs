@@ -11,6 +11,7 @@ use crate::ledger::{Answer, Ask};
 use crate::operator::Retirement;
 use crate::payments::{Action, Reply};
 use journal::ActorId;
+use std::assert_matches;
 use stock::Op;
 
 #[test]
@@ -107,7 +108,7 @@ fn an_unconfirmed_delivery_counts_only_if_it_was_stored() {
 fn a_confirmed_delivery_that_is_not_there_is_found_out() {
     let mut case = Story::new(10, |_| {}).case();
     case.entries.push(Story::new(10, |story| story.takes_in(1, 5)).case().entries.remove(0));
-    assert!(matches!(case.entries[0].ask, Ask::Deliver { .. }));
+    assert_matches!(case.entries[0].ask, Ask::Deliver { .. });
     breaks(&case, ADDS_UP, "was confirmed, but is missing");
 }
 

@@ -10,6 +10,7 @@ use domain::order::{Order, OrderState};
 use domain::sale::SaleRef;
 use domain::{ItemId, OrderNumber};
 use example::{basket_of, key, sold};
+use std::assert_matches;
 use std::collections::BTreeMap;
 
 /// More steps than any checkout takes.
@@ -257,7 +258,7 @@ fn a_guests_unfinished_checkout_buys_once_after_the_cart_is_merged_into_a_member
         for (number, called) in ["l", "m", "n"].into_iter().enumerate() {
             let actor = 11 + number as u128;
             let bought = checkout(&mut members, &mut desk, actor, called, TO_THE_END).expect("an end");
-            assert!(matches!(bought, Ok(_) | Err(Stopped::Empty)), "{bought:?}");
+            assert_matches!(bought, Ok(_) | Err(Stopped::Empty));
             // The guest's cart may be settled later and merged again.
             if let Ok(receipt) = desk.look(of.slot(1).order) {
                 CartOrders::settle(&mut guests, example::author(6), &of.slot(1), &receipt.order.lines)
@@ -289,7 +290,7 @@ fn books_removed_after_an_unfinished_checkout_are_not_bought_anew() {
         }
         for (number, called) in ["l", "m"].into_iter().enumerate() {
             let bought = checkout(&mut members, &mut desk, 11 + number as u128, called, TO_THE_END).expect("an end");
-            assert!(matches!(bought, Ok(_) | Err(Stopped::Empty)), "{bought:?}");
+            assert_matches!(bought, Ok(_) | Err(Stopped::Empty));
         }
         let expected: &[(u32, u32)] = if was_bought { &[(1, 2), (3, 1)] } else { &[(1, 2)] };
         assert_eq!(desk.orders.values().collect::<Vec<_>>(), [&basket_of(expected)], "died after {died_after}");
@@ -323,7 +324,7 @@ fn two_at_once(
 fn a_sold_out_book_ends_the_attempt_and_the_cart_can_be_corrected() {
     let (mut cart, mut desk) = (filled(&[(1, 2), (5, 1)]), Desk { gone: vec![5], ..Desk::default() });
     let refused = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END).expect("an end");
-    assert!(matches!(refused, Err(Stopped::Purchase(PurchaseError::Refused(_)))), "{refused:?}");
+    assert_matches!(refused, Err(Stopped::Purchase(PurchaseError::Refused(_))));
     assert!(!example::cart_orders("c").is_open(&cart) && desk.orders.is_empty());
     put(&mut cart, 5, -1);
     put(&mut cart, 7, 1);
@@ -338,7 +339,7 @@ fn an_attempt_that_can_not_be_finished_is_replaced_by_the_current_cart() {
     desk.gone = vec![5];
     put(&mut cart, 7, 1);
     let refused = checkout(&mut cart, &mut desk, 11, "l", TO_THE_END).expect("an end");
-    assert!(matches!(refused, Err(Stopped::Purchase(_))), "what is in the cart now falls short too: {refused:?}");
+    assert_matches!(refused, Err(Stopped::Purchase(_)), "what is in the cart now falls short too: {refused:?}");
     put(&mut cart, 5, -1);
     assert_eq!(checkout(&mut cart, &mut desk, 12, "m", TO_THE_END), Some(Ok(basket_of(&[(1, 2), (7, 1)]))));
     assert_eq!(in_it(&cart), counts(&[]));
@@ -348,7 +349,7 @@ fn an_attempt_that_can_not_be_finished_is_replaced_by_the_current_cart() {
 fn while_the_result_of_an_attempt_is_unknown_nothing_else_is_bought() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk { silent: true, ..Desk::default() });
     let unsure = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END);
-    assert!(matches!(unsure, Some(Err(Stopped::Purchase(PurchaseError::Uncertain(_))))), "{unsure:?}");
+    assert_matches!(unsure, Some(Err(Stopped::Purchase(PurchaseError::Uncertain(_)))));
     put(&mut cart, 7, 1);
     assert_eq!(checkout(&mut cart, &mut desk, 10, "l", TO_THE_END), Some(Err(Stopped::Unsure)));
     desk.silent = false;
@@ -360,7 +361,7 @@ fn while_the_result_of_an_attempt_is_unknown_nothing_else_is_bought() {
 fn a_shop_that_can_not_be_reached_leaves_no_attempt_behind() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk { away: true, ..Desk::default() });
     let refused = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END);
-    assert!(matches!(refused, Some(Err(Stopped::Purchase(PurchaseError::Unreachable(_))))), "{refused:?}");
+    assert_matches!(refused, Some(Err(Stopped::Purchase(PurchaseError::Unreachable(_)))));
     assert!(!example::cart_orders("c").is_open(&cart));
     // An attempt whose purchase may have succeeded stays open.
     desk = Desk { silent: true, ..Desk::default() };
@@ -374,7 +375,7 @@ fn a_shop_that_can_not_be_reached_leaves_no_attempt_behind() {
 fn a_cart_that_holds_too_much_says_so_and_buys_nothing() {
     let (mut cart, mut desk) = (filled(&[(1, 101)]), Desk::default());
     let refused = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END);
-    assert!(matches!(refused, Some(Err(Stopped::TooMuch(_)))), "{refused:?}");
+    assert_matches!(refused, Some(Err(Stopped::TooMuch(_))));
     assert!(desk.orders.is_empty());
 }
 

@@ -1,6 +1,7 @@
 //! Checkouts of customers who send what they saw of the cart.
 
 use super::*;
+use std::assert_matches;
 
 /// Begins the checkout of a customer who saw two copies of book 1.
 fn begins_checkout(called: &str, actor: u128) -> Gateway {
@@ -34,7 +35,7 @@ fn unseen_books_are_not_bought_and_an_old_key_replays() {
 #[test]
 fn a_retry_after_a_failure_does_not_buy_a_cart_that_has_changed() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk { away: true, ..Desk::default() });
-    assert!(matches!(begins_checkout("k", 10).ends(&mut cart, &mut desk), Err(Stopped::Unsure | Stopped::Purchase(_))));
+    assert_matches!(begins_checkout("k", 10).ends(&mut cart, &mut desk), Err(Stopped::Unsure | Stopped::Purchase(_)));
     put(&mut cart, 1, -2);
     put(&mut cart, 3, 1);
     desk.away = false;
