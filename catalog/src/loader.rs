@@ -34,7 +34,7 @@ pub struct LoadedCatalog {
     pub shortfalls: Vec<(String, u64)>,
 }
 
-/// The sales after the backup. A rollback passes them to the earlier version as JSON, so no field may change.
+/// The sales after the backup. `bookend rollback` stores them as JSON for the program that restores, so no field may change.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct LaterSales {
     /// Their highest order number; `None` unless all sales are known.

@@ -1,6 +1,4 @@
 -- Records which journal has retired each actor (`journal::Held::heirs`). Most shops have retired none, and skip the search.
---
--- This step also keeps earlier versions from opening the file. They can't read the handovers that its journals may get from now on.
 insert into fact (name, value)
 select 'heirs', json_group_object(retired_actor, json(heirs))
 from (

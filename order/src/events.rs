@@ -33,7 +33,7 @@ impl Events {
         let prevents_lapse = match &request {
             EventRequest::Record(EventKind::Online(event), _) => **event == PaymentEvent::Waived,
             EventRequest::Record(kind, _) => {
-                matches!(kind, EventKind::Booked(_) | EventKind::Paid(_) | EventKind::Kept)
+                matches!(kind, EventKind::Booked(_) | EventKind::Kept)
             }
             EventRequest::Withdraw(..) | EventRequest::Issue(_) => false,
         };

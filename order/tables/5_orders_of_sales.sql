@@ -12,5 +12,5 @@ insert into entry
     order by actor, seq;
 drop table sale;
 alter table entry rename to sale;
--- Compare all sales again: a database of an earlier version may have skipped a sale that a catalog had not read yet.
+-- Compare all sales again: the comparison may have skipped a sale that a catalog had not read yet.
 delete from compared;

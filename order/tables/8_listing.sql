@@ -1,6 +1,6 @@
 -- What the desk lists, counts and searches. All of it follows from the orders and their customers.
 
--- JSON: what the order contributes to the tables below. It is null until a replica has listed an order of an earlier version.
+-- JSON: what the order contributes to the tables below. It is null until a replica has listed the order.
 alter table orders add column listing text;
 create index orders_unlisted on orders (id) where listing is null;
 

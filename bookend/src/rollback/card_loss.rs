@@ -42,7 +42,7 @@ impl CardLoss {
 impl fmt::Display for CardLoss {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let amount = |cents: u64| format!("{}.{:02}", cents / 100, cents % 100);
-        let usable = self.later.balances.values().filter(|balance| !balance.is_blocked);
+        let usable = self.later.balances.values().filter(|balance| !balance.is_blocked());
         let mut cards: Vec<_> =
             usable.filter_map(|balance| Some((balance.issue?, balance.remaining_cents()))).collect();
         cards.retain(|(_, cents)| *cents > 0);

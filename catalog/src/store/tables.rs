@@ -79,6 +79,7 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/11_cover_changes.sql"),
         include_str!("../../tables/12_balance.sql"),
         include_str!("../../tables/13_heirs.sql"),
+        include_str!("../../tables/14_block_reasons.sql"),
     ],
     pages: replica::Pages::FOR_IMPORTS,
     shared: Some(SharedTables {
@@ -92,6 +93,7 @@ pub const KIND: Kind = Kind {
             replica::SHARED_ROW_CHANGE_TABLE,
             include_str!("../../tables/postgres/2_cover_changes.sql"),
             include_str!("../../tables/postgres/3_balance.sql"),
+            include_str!("../../tables/postgres/4_block_reasons.sql"),
         ],
         // Earlier programs can't read journal entries with a book's series or handle.
         works_since: 5,
@@ -118,6 +120,30 @@ mod tests {
     use super::{
         KIND, balances, books, changes, covers, found_by, ids, ledger, listing, stranded, topics, unpacked, whole,
     };
+
+    #[test]
+    fn a_card_that_was_blocked_without_a_reason_stays_blocked() {
+        use domain::balance::{Balance, BlockReason};
+        let database = rusqlite::Connection::open_in_memory().expect("opens");
+        KIND.tables.iter().for_each(|step| database.execute_batch(step).expect("migrated"));
+        let cards = r#"
+            insert into balance values
+                ('a', 1, '', 0, '{"used":0,"block_revision":1,"is_blocked":true}'),
+                ('b', 1, '', 0, '{"used":0,"block_revision":3,"is_blocked":true}'),
+                ('c', 1, '', 0, '{"used":0,"block_revision":2,"is_blocked":false}');
+            insert into balance_entry values ('a', '', 'x', 1), ('b', '', 'x', 1), ('b', '', 'x', 2), ('c', '', 'x', 1);
+            insert into journal (actor, seq, hash, body) values
+                ('x', 1, '', '{"op":"balance","balance":"","change":"block","revision":1,"at_ms":5,"by":""}'),
+                ('x', 2, '', '{"op":"balance","balance":"","change":"block","revision":3,"at_ms":5,"by":"Ann"}');"#;
+        database.execute_batch(cards).expect("stored");
+        database.execute_batch(include_str!("../../tables/14_block_reasons.sql")).expect("migrated");
+        let reason = |id: &str| {
+            let state: String =
+                database.query_row("select state from balance where id = ?1", [id], |row| row.get(0)).expect("a row");
+            serde_json::from_str::<Balance>(&state).expect("a balance").block_reason
+        };
+        assert_eq!(["a", "b", "c"].map(reason), [Some(BlockReason::Unpaid), Some(BlockReason::Lost), None]);
+    }
 
     #[test]
     fn every_statement_fits_the_tables() {

@@ -55,7 +55,7 @@ impl ManifestKey {
         recipients.0.push(Box::new(WithManifest { recipient, body: [salt.as_bytes(), &*sealed].concat() }));
     }
 
-    /// Reads the manifest from the start of a file; `None` if the file is damaged, another shop's, or of version 0.5.0.
+    /// Reads the manifest from the start of a file; `None` if the file has none, is damaged, or is another shop's.
     pub fn read(&self, start: &[u8]) -> Option<Manifest> {
         self.read_value(start)
     }

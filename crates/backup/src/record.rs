@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 /// The version of the format of a whole backup.
 pub(crate) const FORMAT: u32 = 1;
-/// The version of an increment, and the latest that this program reads. An earlier program must not take it for a whole backup.
+/// The version of an increment, and the latest that this program reads. It differs so that no reader takes it for a whole backup.
 pub(crate) const INCREMENT_FORMAT: u32 = 2;
 
 /// The first line.

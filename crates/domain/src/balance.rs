@@ -187,8 +187,6 @@ pub enum BalanceChange {
         draw: DrawId,
         reason: BalanceRefusal,
     },
-    /// Only release 0.6 wrote this.
-    Block,
     BlockFor(BlockReason),
     Unblock,
     /// A member of staff has seen the code.
@@ -199,43 +197,36 @@ impl BalanceChange {
     pub const fn draw(self) -> Option<DrawId> {
         match self {
             Self::Take { draw, .. } | Self::Return { draw, .. } | Self::Refuse { draw, .. } => Some(draw),
-            Self::Open(_) | Self::Block | Self::BlockFor(_) | Self::Unblock | Self::Reveal => None,
+            Self::Open(_) | Self::BlockFor(_) | Self::Unblock | Self::Reveal => None,
         }
     }
 
     pub const fn purpose(self) -> Option<Purpose> {
         match self {
             Self::Take { purpose, .. } | Self::Return { purpose, .. } => Some(purpose),
-            Self::Open(_) | Self::Refuse { .. } | Self::Block | Self::BlockFor(_) | Self::Unblock | Self::Reveal => {
-                None
-            }
+            Self::Open(_) | Self::Refuse { .. } | Self::BlockFor(_) | Self::Unblock | Self::Reveal => None,
         }
     }
 }
 
 /// A change in a catalog's journal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(from = "crate::old_formats::AnyBalanceEntry")]
 pub struct BalanceEntry {
     pub balance: BalanceId,
     pub change: BalanceChange,
     /// For blocking and unblocking: higher than that of each earlier such entry, whatever the clocks say.
-    #[serde(default, skip_serializing_if = "range::is_zero")]
+    #[serde(skip_serializing_if = "range::is_zero")]
     pub revision: u32,
     /// The time in Unix milliseconds, by the writer's clock.
-    #[serde(deserialize_with = "range::moment")]
     pub at_ms: u64,
     pub by: OperatorName,
 }
 
 impl BalanceEntry {
-    /// The reason, if the entry blocks a card. In release 0.6, the shop itself blocked only unpaid cards, and staff only lost ones.
-    pub fn block_reason(&self) -> Option<BlockReason> {
-        match self.change {
-            BalanceChange::BlockFor(reason) => Some(reason),
-            BalanceChange::Block if self.by.is_anonymous() => Some(BlockReason::Unpaid),
-            BalanceChange::Block => Some(BlockReason::Lost),
-            _ => None,
-        }
+    /// The reason, if the entry blocks a card.
+    pub const fn block_reason(&self) -> Option<BlockReason> {
+        if let BalanceChange::BlockFor(reason) = self.change { Some(reason) } else { None }
     }
 }
 
@@ -263,11 +254,9 @@ impl DrawTotals {
             BalanceChange::Refuse { reason, .. } => {
                 Self { refusal: Some(self.refusal.map_or(reason, |earlier| earlier.min(reason))), ..self }
             }
-            BalanceChange::Open(_)
-            | BalanceChange::Block
-            | BalanceChange::BlockFor(_)
-            | BalanceChange::Unblock
-            | BalanceChange::Reveal => self,
+            BalanceChange::Open(_) | BalanceChange::BlockFor(_) | BalanceChange::Unblock | BalanceChange::Reveal => {
+                self
+            }
         }
     }
 }
@@ -280,8 +269,7 @@ pub struct Balance {
     /// What all its draws keep.
     pub used: u64,
     pub block_revision: u32,
-    pub is_blocked: bool,
-    /// Rows that release 0.6 has stored lack it, so ask [`history::CardHistory::block_reason`].
+    /// `None` unless it is blocked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub block_reason: Option<BlockReason>,
     /// The time of the latest return, in Unix milliseconds.
@@ -299,13 +287,16 @@ impl Balance {
             }
             BalanceChange::Take { .. } | BalanceChange::Refuse { .. } | BalanceChange::Reveal => (),
             BalanceChange::Return { .. } => self.last_return_ms = self.last_return_ms.max(Some(entry.at_ms)),
-            BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
+            BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
                 // Of two entries with one revision, the one that blocks wins.
-                let new = (entry.revision, entry.block_reason().is_some(), entry.block_reason());
-                (self.block_revision, self.is_blocked, self.block_reason) =
-                    new.max((self.block_revision, self.is_blocked, self.block_reason));
+                let new = (entry.revision, entry.block_reason());
+                (self.block_revision, self.block_reason) = new.max((self.block_revision, self.block_reason));
             }
         }
+    }
+
+    pub const fn is_blocked(&self) -> bool {
+        self.block_reason.is_some()
     }
 
     pub fn card(&self) -> Option<Card> {
@@ -334,7 +325,7 @@ impl Balance {
     pub fn spendable_cents(&self, now_ms: u64) -> Result<u64, BalanceRefusal> {
         if self.issue.is_none() {
             Err(BalanceRefusal::Unknown)
-        } else if self.is_blocked {
+        } else if self.is_blocked() {
             Err(BalanceRefusal::Blocked)
         } else if self.expires_ms().is_some_and(|expires_ms| expires_ms <= now_ms) {
             Err(BalanceRefusal::Expired)
@@ -352,7 +343,6 @@ pub struct BalanceRequest {
     pub changes: Vec<(BalanceId, BalanceChange)>,
     pub by: OperatorName,
     /// The order whose cancellation is the reason. The request fails while a second sale of that order could still be shipped.
-    #[serde(default)]
     pub cancelled_order: Option<OrderId>,
 }
 
@@ -393,9 +383,6 @@ pub enum BalanceRefusal {
     /// The change is written, but two catalogs have given the same money away.
     #[error("This gift card is overdrawn")]
     Overdrawn,
-    /// Only release 0.7 wrote this, and only after another refusal of the same payment.
-    #[error("This payment was refused before")]
-    TooSoon(u16),
     /// The card could pay now, but this may be an attempt that the till has given up.
     #[error("This payment was refused before. Use a new key to try again")]
     RefusedBefore,
@@ -415,7 +402,6 @@ impl From<BalanceRefusal> for Problem {
             | BalanceRefusal::Expired
             | BalanceRefusal::Short(_)
             | BalanceRefusal::Returned
-            | BalanceRefusal::TooSoon(_)
             | BalanceRefusal::RefusedBefore
             | BalanceRefusal::Overdrawn => Self::definite(409, ProblemKind::GiftCardRefused, detail),
         }

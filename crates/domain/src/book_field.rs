@@ -14,7 +14,7 @@ use std::borrow::Cow;
 /// Calls the macro `$do` with a row for each stored field: its name, its type and its [`BookField`].
 ///
 /// Journal entries have these names in this order, so add new rows at the end. An entry clears an `Option` with `null`. Four
-/// old fields name a flag for that instead, because an earlier release would read their `null` as "unchanged".
+/// rows name a flag that clears them instead.
 #[macro_export]
 macro_rules! with_book_fields {
     ($do:ident) => {

@@ -115,9 +115,6 @@ pub struct Terms {
     /// The prices of the delivery, if they depend on the value of the goods. They apply again after a cancellation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tariff: Option<Tariff>,
-    /// The one VAT rate of an order of format 2. Later orders have [`Taxes`](crate::tax::Taxes) instead.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub vat: Option<TaxRate>,
     /// The language of mails and invoices, as a tag such as `de`.
     #[serde(default)]
     pub language: String,

@@ -45,6 +45,7 @@ impl Quantity {
     pub const ONE: Self = Self(1);
     /// Maximum units of a line.
     pub const MAX: u32 = 100;
+    pub(crate) const LARGEST: Self = Self(Self::MAX);
 
     pub const fn units(self) -> u32 {
         self.0

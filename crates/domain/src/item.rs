@@ -18,12 +18,10 @@ use std::collections::BTreeMap;
 pub struct Stamp(pub u64, pub ActorId);
 
 /// A last-writer-wins value.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Register<T> {
-    #[serde(rename = "v")]
     pub value: T,
     /// The time of the write, and the writer.
-    #[serde(rename = "t")]
     pub stamp: Stamp,
 }
 
@@ -143,7 +141,8 @@ impl ItemState {
 
     /// Whether its copies exist only on paper, because the publisher has promised them. `catalog/src/counting.rs` ends that.
     ///
-    /// Version 0.6 recorded nothing, and treated every limited edition so until its first day of sale.
+    /// A limited edition counts as promised until its first day of sale, unless the opposite is recorded. Nothing is recorded if one
+    /// catalog has limited the edition while another has set that day.
     pub fn is_promised(&self, today: Date) -> bool {
         if self.promised.is_unset() {
             self.stock_only.value && self.embargo(today).is_some()
@@ -258,13 +257,10 @@ mod tests {
         a
     }
 
-    /// A book in the form that replicas sent until version 0.1.
-    const OLD_FORM: &str = r#"{"id":1,"title":{"v":"Emma","t":[5,"00000000000000000000000000000001"]},"authors":{"v":"","t":[0,"00000000000000000000000000000000"]},"year":{"v":null,"t":[0,"00000000000000000000000000000000"]},"language":{"v":"","t":[0,"00000000000000000000000000000000"]},"topic":{"v":"novels","t":[5,"00000000000000000000000000000001"]},"cost":{"v":12.5,"t":[5,"00000000000000000000000000000001"]},"parts":{}}"#;
-
     #[test]
-    fn common_stamp_is_written_once_and_the_old_form_is_read() {
-        let old: ItemState = serde_json::from_str(OLD_FORM).expect("the old format parses");
+    fn common_stamp_is_written_once() {
         let written = r#"{"id":1,"t":[5,"00000000000000000000000000000001"],"title":["Emma"],"topic":["novels"],"cost":[12.5],"parts":{}}"#;
+        let old: ItemState = serde_json::from_str(written).expect("a state");
         assert_eq!(serde_json::to_string(&old).expect("JSON"), written);
         let isbn = register("9780306406157".parse().ok(), 1, 2);
         let new = ItemState { isbn, format: register(None, 6, 2), ..old.clone() };

@@ -15,7 +15,7 @@ pub struct MailDetail {
 }
 
 impl MailDetail {
-    /// Whether it says nothing, as in the events of format 2.
+    /// Whether it says nothing. The event then omits it.
     pub const fn is_empty(&self) -> bool {
         self.customer_edit == 0 && self.refusal.is_none()
     }
@@ -64,7 +64,7 @@ mod tests {
     use crate::event::{EventKind, Mail, MailOutcome};
 
     #[test]
-    fn a_mail_without_details_is_stored_as_in_format_2() {
+    fn a_mail_without_details_is_stored_without_them() {
         let stored = r#"{"mailed":["received","accepted"]}"#;
         let event = EventKind::Mailed(Mail::Received, MailOutcome::Accepted, MailDetail::default());
         assert_eq!(serde_json::to_string(&event).expect("JSON"), stored);

@@ -10,7 +10,7 @@ pub struct StockedOffer {
     pub copies: u64,
 }
 
-/// The book of a delivery or a price list. Used copies from before there were conditions count as new, but have own numbers.
+/// The book of a delivery or a price list. A used copy that was entered without its condition counts as new, but has its own number.
 pub fn new_book<'a>(offers: impl IntoIterator<Item = &'a ItemState>) -> Option<&'a ItemState> {
     let mut new: Vec<_> = offers.into_iter().filter(|book| book.is_new()).collect();
     // The other ones may be such used copies, so a book without a number stays the new one in the archive.

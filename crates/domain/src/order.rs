@@ -23,15 +23,16 @@ pub enum OrderState {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "crate::old_formats::AnyOrder")]
 pub struct Order {
     pub id: OrderId,
     /// Its short number.
     pub number: OrderNumber,
     /// Other numbers of the order, if disconnected replicas sold it more than once.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub also: Vec<OrderNumber>,
     /// The other sales of an order that was sold more than once, without their steps.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_sales: Vec<RecordedSale>,
     pub buyer: Buyer,
     pub lines: Vec<SoldLine>,
@@ -43,19 +44,19 @@ pub struct Order {
     /// journal.
     #[serde(rename = "told")]
     pub confirmed: bool,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub advances: Vec<FulfilmentStep>,
     /// The customer, delivery and payment; `None` for an anonymous order, which is collected by its number.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub terms: Option<Box<Terms>>,
     /// How it was taxed at its sale. [`taxes`](Self::taxes) has later changes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub sold_taxes: Option<Box<Taxes>>,
     /// The draws of all its sales, sorted. A frontend may have begun with those of a sale that the order no longer shows.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub draws: Vec<Draw>,
     /// Payments, returns, documents and mails, by time.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub events: Vec<Event>,
 }
 

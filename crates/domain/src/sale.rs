@@ -126,23 +126,21 @@ impl QuoteLine {
 
 /// A sale in a catalog's journal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "crate::old_formats::AnySale")]
 pub struct Sale {
     pub order: OrderId,
     /// The order's short number.
-    #[serde(deserialize_with = "range::number")]
     pub number: OrderNumber,
     pub buyer: Buyer,
     /// The lines, in the order of the [`Basket`].
-    #[serde(deserialize_with = "range::lines")]
     pub lines: Vec<SoldLine>,
     /// The time in Unix milliseconds, by the catalog's clock. It is only shown to people.
-    #[serde(deserialize_with = "range::moment")]
     pub at_ms: u64,
     /// The customer, delivery and payment; `None` for an anonymous order, which is collected by its number.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub terms: Option<Box<Terms>>,
     /// How the order is taxed; `None` if the shop has no rates, or the purchase did not come through a frontend.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Box<Taxes>>,
 }
 

@@ -157,7 +157,7 @@ impl Order {
                 .reissue_of(invoice.index)
                 .map_or_else(|| self.invoice_taxes(invoice), |reissue| reissue.taxes.clone());
         }
-        let mut taxes = self.sold_taxes.as_deref().cloned().unwrap_or_else(|| self.format_2_taxes());
+        let mut taxes = self.sold_taxes.as_deref().cloned().unwrap_or_default();
         for event in &self.events {
             if let EventKind::Assessed(assessed) = &event.kind {
                 taxes = Taxes { exemption: taxes.exemption, ..(**assessed).clone() };
@@ -166,15 +166,5 @@ impl Order {
             }
         }
         taxes
-    }
-
-    pub fn invoice_taxes(&self, invoice: &Document) -> Taxes {
-        invoice.taxes.clone().unwrap_or_else(|| self.format_2_taxes())
-    }
-
-    /// Orders of format 2 have one rate for everything.
-    pub(crate) fn format_2_taxes(&self) -> Taxes {
-        let rate = self.terms.as_ref().and_then(|terms| terms.vat);
-        Taxes { rates: rate.map(|rate| (TaxClass::BOOKS, rate.into())).into_iter().collect(), ..Taxes::default() }
     }
 }

@@ -63,7 +63,7 @@ pub struct Tracking {
     carrier: String,
     #[serde(skip_serializing_if = "String::is_empty")]
     number: String,
-    /// Only a link that staff have pasted. That of a known carrier is not stored, so that a release can renew it.
+    /// Only a link that staff have pasted. That of a known carrier is not stored, because carriers change their links.
     #[serde(skip_serializing_if = "String::is_empty")]
     link: String,
     /// The shop's country, if the carrier has a page of its own there.

@@ -9,17 +9,12 @@ use serde::{Deserialize, Serialize};
 
 /// A customer's withdrawal from the purchase of books.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(untagged)]
-pub enum Withdrawal {
-    /// From all copies of these books. Only data of format 2 has this form.
-    Lines(Vec<ItemId>),
-    /// From some or all copies of each line.
-    Copies {
-        lines: Vec<WithdrawnLine>,
-        /// The day on which the customer sent it, if staff have recorded it from a letter.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        letter_day: Option<Date>,
-    },
+#[serde(from = "crate::old_formats::AnyWithdrawal")]
+pub struct Withdrawal {
+    pub lines: Vec<WithdrawnLine>,
+    /// The day on which the customer sent it, if staff have recorded it from a letter.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub letter_day: Option<Date>,
 }
 
 /// A line of a withdrawal.
@@ -33,31 +28,15 @@ pub struct WithdrawnLine {
 }
 
 impl Withdrawal {
-    /// The day on which it was sent, if it is a letter.
-    pub const fn letter_day(&self) -> Option<Date> {
-        match self {
-            Self::Lines(_) => None,
-            Self::Copies { letter_day, .. } => *letter_day,
-        }
-    }
-
     /// The copies of `order` that it names, with their prices.
     pub fn lines(&self, order: &Order) -> Vec<SoldLine> {
-        let named = |line: &SoldLine| match self {
-            Self::Lines(items) => items.contains(&line.item).then_some(*line),
-            Self::Copies { lines, .. } => {
-                let quantity = lines.iter().find(|named| named.item == line.item)?.quantity;
-                Some(SoldLine { quantity, ..*line })
-            }
-        };
+        let named =
+            |line: &SoldLine| Some(SoldLine { quantity: self.line(line.item)?.quantity.min(line.quantity), ..*line });
         order.lines.iter().filter_map(named).collect()
     }
 
-    fn remaining(&self, item: ItemId) -> Option<u32> {
-        match self {
-            Self::Lines(items) => items.contains(&item).then_some(0),
-            Self::Copies { lines, .. } => lines.iter().find(|line| line.item == item).map(|line| line.remaining),
-        }
+    fn line(&self, item: ItemId) -> Option<&WithdrawnLine> {
+        self.lines.iter().find(|line| line.item == item)
     }
 }
 
@@ -73,7 +52,7 @@ impl Order {
 
     /// The copies of a book that the withdrawals leave; `None` if none is about it.
     pub fn withdrawal_remainder(&self, item: ItemId) -> Option<u32> {
-        self.withdrawals().filter_map(|(_, withdrawal)| withdrawal.remaining(item)).min()
+        self.withdrawals().filter_map(|(_, withdrawal)| Some(withdrawal.line(item)?.remaining)).min()
     }
 
     /// The copies of a book that are neither cancelled, withdrawn nor returned.
@@ -88,24 +67,5 @@ impl Order {
 
     fn unreturned_units(&self, item: ItemId) -> u32 {
         self.open_units(item).saturating_sub(self.returned_units(item))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn withdrawals_of_both_forms_are_written_as_they_were_read() {
-        for (json, remaining) in [
-            (r#"{"withdrawn":[7]}"#, 0),
-            (r#"{"withdrawn":{"lines":[{"item":7,"quantity":1,"remaining":2}]}}"#, 2),
-            (r#"{"withdrawn":{"lines":[{"item":7,"quantity":2,"remaining":1}],"letter_day":"2027-01-04"}}"#, 1),
-        ] {
-            let kind: EventKind = serde_json::from_str(json).expect("an event");
-            assert_eq!(serde_json::to_string(&kind).expect("JSON"), json);
-            let EventKind::Withdrawn(withdrawal) = kind else { panic!("no withdrawal: {json}") };
-            assert_eq!([7, 8].map(|item| withdrawal.remaining(ItemId(item))), [Some(remaining), None]);
-        }
     }
 }

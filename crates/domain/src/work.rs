@@ -153,7 +153,7 @@ impl ItemState {
         }
     }
 
-    /// Returns the subtitle, unless the title has it too. Earlier versions stored both as the title.
+    /// Returns the subtitle, unless the title has it too. Staff and files often put both into the title.
     pub fn own_subtitle(&self) -> &str {
         let is_in_title = self.title.value.ends_with(&format!(": {}", self.subtitle.value));
         if is_in_title { "" } else { &self.subtitle.value }

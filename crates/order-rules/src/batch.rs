@@ -30,7 +30,7 @@ pub enum Command {
     Forget,
     /// Make customers searchable. This writes no entry, so that their terms can be erased.
     Index(Vec<CustomerTerms>),
-    /// Store an order again without a change. That fills the tables which an earlier version did not have.
+    /// Store an order again without a change. That fills the lists after a migration has emptied them.
     Relist(OrderId),
     /// Add an event to an order, if the order accepts it.
     Event {

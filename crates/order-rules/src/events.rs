@@ -94,7 +94,8 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Assessed(_) | EventKind::Exempted(_) | EventKind::Removed(..) if order.buys_gift_card() => false,
         EventKind::Balance(event) => balances::accepts(order, **event),
         EventKind::Booked(booking) if !online_payment::takes_booking(order, booking.direction) => false,
-        EventKind::Paid(_) | EventKind::Refunded(_) if order.is_paid_online() || order.is_waiting() => false,
+        // Money is recorded as a booking.
+        EventKind::Paid(_) | EventKind::Refunded(_) => false,
         EventKind::Online(event) => online_payment::accepts(order, event),
         EventKind::Booked(Booking { before, direction, cents, .. }) => {
             let is_possible = match direction {
@@ -113,14 +114,6 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
             is_possible && order.bookings().iter().any(|one| one.booking == *booking)
         }
         EventKind::Assessed(_) | EventKind::Exempted(_) => order.invoice().is_none(),
-        EventKind::Paid(cents) => order.bookings().is_empty() && payment_amounts(order).contains(cents),
-        EventKind::Refunded(total) => {
-            let has_only_marks =
-                order.bookings().iter().all(|one| one.booking.method.is_none() && one.reversed_ms.is_none());
-            has_only_marks
-                && order.refund_due_cents() > 0
-                && *total == order.refunded_cents() + order.refund_due_cents()
-        }
         EventKind::WithdrawalUndone(at_ms) => undoable(order) == Some(*at_ms),
         EventKind::Returned(Return { item, before, quantity, .. }) => {
             *before == order.returned_units(*item) && quantity.units() <= returnable(order, *item)

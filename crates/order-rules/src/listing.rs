@@ -284,7 +284,6 @@ impl Page {
 pub struct Count {
     pub orders: u64,
     /// The sales at the counter among them.
-    #[serde(default)]
     pub at_counter: u64,
     /// Since when the first order of a work list waits, in Unix milliseconds.
     pub oldest_ms: Option<u64>,

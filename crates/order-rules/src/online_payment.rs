@@ -7,8 +7,8 @@
 //!
 //! 1. The sale commits as usual, with a deadline in its terms. From then on, the order has the task `Collect`.
 //! 2. `frontend/shop/src/orders/online_payment.rs` does that task: at once when the order's page is opened, and every 15 seconds
-//!    from the outbox. `crates/payments` makes the calls. Its idempotency keys must keep their format, or frontends of two
-//!    different releases could charge a customer twice.
+//!    from the outbox. `crates/payments` makes the calls. Its idempotency keys must keep their format, or a call that is
+//!    repeated after an update could charge a customer twice.
 //! 3. Each response from the provider becomes an event (`crates/domain/src/online_payment.rs`). A charge counts as a booking, and
 //!    allows packing. An expired session makes the order due to lapse.
 //! 4. While the shop holds more money than the order is worth, the task `Refund` refunds the difference.

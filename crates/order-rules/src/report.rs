@@ -60,7 +60,7 @@ impl From<&RateAmounts> for TaxedAmount {
     }
 }
 
-/// Where goods went. Orders of format 2 did not record it.
+/// Where goods went, as far as the order's taxes say.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct PlaceOfSupply {
     /// The country of the delivery, or else of the shop.
@@ -83,7 +83,6 @@ pub struct Takings {
     /// How the money was paid.
     pub method: Option<Method>,
     /// Whether the payment provider was in test mode, so that no real money moved.
-    #[serde(default)]
     pub is_test: bool,
     pub amount: TaxedAmount,
 }
@@ -96,9 +95,7 @@ pub struct Day {
     /// Their value in cents.
     pub sales_cents: u64,
     /// The sales at the counter among them.
-    #[serde(default)]
     pub counter_orders: u64,
-    #[serde(default)]
     pub counter_cents: u64,
     /// The takings, sorted by place, rate and method.
     pub takings: Vec<Takings>,
@@ -122,10 +119,8 @@ pub struct ListedDocument {
     /// How the customer chose to pay.
     pub payment: Option<Payment>,
     /// The provider's id of the order's online payment.
-    #[serde(default)]
     pub payment_reference: Option<ProviderId>,
     /// Whether the order was paid in the provider's test mode.
-    #[serde(default)]
     pub is_test: bool,
     /// Its amount at each rate; zero if it is void.
     pub amounts: Vec<TaxedAmount>,
@@ -143,18 +138,14 @@ pub struct Report {
     /// The sold copies of each book.
     pub sold: BTreeMap<ItemId, u64>,
     /// The copies of each book that were sold and credited, and did not return to the shelf.
-    #[serde(default)]
     pub written_off: BTreeMap<ItemId, u64>,
     /// The documents by number.
     pub documents: BTreeMap<String, ListedDocument>,
     /// In no particular sequence.
     pub payments: Vec<ListedPayment>,
-    #[serde(default)]
     pub by_title: SalesByTitle,
     /// From the website's sales to the takings. Both bridges leave test payments out.
-    #[serde(default)]
     pub to_takings: Bridge,
-    #[serde(default)]
     pub to_documents: Bridge,
 }
 

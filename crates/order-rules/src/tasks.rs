@@ -8,7 +8,7 @@ pub mod shop_mails;
 
 use crate::unpaid::is_fake;
 use crate::{advance_payment, balances, conflicts, delays, long_waits, online_payment, put_aside, uncollected};
-use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
+use domain::billing::{Document, Hold};
 use domain::booking::{Direction, Method, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::follow_up::DEFAULT_CUSTOMER_WEEKS;
@@ -289,7 +289,7 @@ fn payment_mails(order: &Order) -> Vec<Mail> {
     positions.into_iter().map(Mail::Paid).collect()
 }
 
-/// Whether the first mail has waited for this payment, and so confirms it. Earlier releases have sent a second mail all the same.
+/// Whether the first mail has waited for this payment, and so confirms it. A payment whose own mail has left keeps that mail.
 fn is_in_first_mail(order: &Order, payment: &RecordedBooking) -> bool {
     let is_first_mail = |kind: &EventKind| matches!(kind, EventKind::Mailed(Mail::Received, ..));
     payment.booking.method == Some(Method::Online)
@@ -441,9 +441,7 @@ fn erasure(order: &Order) -> Option<(Task, u64)> {
     if !order.has_event(&EventKind::Erased) {
         return is_completed(order).then(|| (Task::Erase, last_activity_ms(order) + retention_ms));
     }
-    let end_ms = |(issued_ms, document): (u64, &Document)| {
-        issued_ms + u64::from(document.retention_years.unwrap_or(DEFAULT_RETENTION_YEARS)) * YEAR_MS
-    };
+    let end_ms = |(issued_ms, document): (u64, &Document)| issued_ms + u64::from(document.retention_years) * YEAR_MS;
     let due_ms = order.documents().map(end_ms).max().filter(|_| !order.has_event(&EventKind::InvoiceAddressErased))?;
     Some((Task::EraseInvoiceAddress, due_ms))
 }

@@ -14,6 +14,7 @@ use crate::tasks::{Task, ToDo, mails, tasks};
 use crate::withdrawals::WithdrawalRequest;
 use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, Hold, Letterhead};
+use domain::booking::{Booking, Direction};
 use domain::calendar::{Date, Zone};
 use domain::event::{Disposal, Event, EventKind, MailOutcome, Return};
 use domain::fulfilment::Remainder;
@@ -50,6 +51,14 @@ pub(crate) fn record(order: &mut Order, kind: EventKind) -> bool {
     ask(order, "", EventRequest::Record(kind, OperatorName::default()))
 }
 
+/// Records a payment or a refund without a method.
+fn mark(order: &mut Order, direction: Direction, cents: u64) -> bool {
+    record(
+        order,
+        EventKind::Booked(Booking { before: order.bookings().len(), direction, cents, method: None, form: None }),
+    )
+}
+
 fn issue(order: &mut Order, series: &str) -> bool {
     let Some(due) = order.document_due() else { return false };
     ask(
@@ -84,11 +93,11 @@ fn one_back(before: u32, is_credited: bool) -> EventKind {
 #[test]
 fn each_return_is_credited_once_and_the_delivery_with_the_last_copy() {
     let mut order = shipped();
-    assert!(issue(&mut order, "A") && record(&mut order, EventKind::Paid(3400)));
-    for (before, total) in [(0, 1000), (1, 2000), (2, 3400)] {
+    assert!(issue(&mut order, "A") && mark(&mut order, Direction::Payment, 3400));
+    for (before, cents) in [(0, 1000), (1, 1000), (2, 1400)] {
         assert!(record(&mut order, one_back(before, true)) && !record(&mut order, one_back(before, false)));
         assert!(issue(&mut order, "A") && !issue(&mut order, "A"));
-        assert!(!record(&mut order, EventKind::Refunded(total + 1)) && record(&mut order, EventKind::Refunded(total)));
+        assert!(order.refund_due_cents() == cents && mark(&mut order, Direction::Refund, cents));
     }
     assert!(!record(&mut order, one_back(3, true)), "only three were sold");
     let amounts: Vec<u64> =
@@ -112,11 +121,11 @@ fn a_return_without_credit_is_restocked_and_costs_the_same() {
 fn work_that_disconnected_replicas_both_did_counts_once() {
     let [one, other] = ["A", "B"].map(|series| {
         let mut order = shipped();
-        assert!(issue(&mut order, series) && record(&mut order, EventKind::Paid(3400)));
+        assert!(issue(&mut order, series) && mark(&mut order, Direction::Payment, 3400));
         assert!(
             record(&mut order, one_back(0, true))
                 && issue(&mut order, series)
-                && record(&mut order, EventKind::Refunded(1000))
+                && mark(&mut order, Direction::Refund, 1000)
         );
         order.events.iter_mut().for_each(|event| event.by = series.parse().expect("a name"));
         order
@@ -140,7 +149,7 @@ fn data_are_erased_after_the_payment() {
     };
     assert!(issue(&mut order, "A"));
     assert_eq!(erasure(&order), None, "an unpaid order keeps its customer");
-    assert!(record(&mut order, EventKind::Paid(3400)));
+    assert!(mark(&mut order, Direction::Payment, 3400));
     for mail in mails(&order) {
         assert_eq!(erasure(&order), Some((Task::Erase, 56)), "a waiting mail does not hold up the erasure");
         assert!(record(&mut order, EventKind::Mailed(mail, MailOutcome::Accepted, MailDetail::default())));
@@ -159,7 +168,7 @@ fn a_withdrawal_waits_for_all_copies_and_an_invoice_can_be_paid_after_a_return()
     let mut order = shipped();
     assert!(issue(&mut order, "A") && withdraw(&mut order));
     assert!(record(&mut order, one_back(0, true)) && ToDo::Withdrawal.applies_to(&order));
-    assert!(record(&mut order, EventKind::Paid(3400)) && !record(&mut order, EventKind::Paid(2400)));
+    assert!(mark(&mut order, Direction::Payment, 3400));
     assert_eq!(order.refund_due_cents(), 1000);
 }
 
@@ -189,7 +198,7 @@ fn an_invoice_that_is_delayed_until_after_a_return_charges_all_shipped_books() {
 fn a_cancelled_order_gets_a_delayed_invoice_only_if_it_was_paid() {
     for (is_paid, amounts) in [(true, vec![3400, 3400]), (false, vec![])] {
         let mut order = shipped();
-        assert!(!is_paid || record(&mut order, EventKind::Paid(3400)));
+        assert!(!is_paid || mark(&mut order, Direction::Payment, 3400));
         order.advances[0].to = Fulfilment::Cancelled;
         assert_eq!(issue_all(&mut order), amounts);
     }
@@ -219,6 +228,8 @@ fn an_invoice_without_a_stored_retention_keeps_its_address_for_eleven_years() {
     let mut order = shipped();
     assert!(issue(&mut order, "A") && record(&mut order, EventKind::Erased));
     let EventKind::Issued(invoice) = &mut order.events[0].kind else { panic!("the first event is the invoice") };
-    invoice.retention_years = None;
+    let mut stored = serde_json::json!(invoice);
+    stored.as_object_mut().expect("an object").remove("retention_years");
+    *invoice = serde_json::from_value(stored).expect("an invoice");
     assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, 11 * 366 * DAY_MS)]);
 }

@@ -26,7 +26,6 @@ pub struct WithdrawalRequest {
     /// The copies that the customer keeps of each line that it is about.
     pub lines: Vec<Remainder>,
     /// The day on which the customer sent it, if it is a letter.
-    #[serde(default)]
     pub letter_day: Option<Date>,
 }
 
@@ -46,7 +45,7 @@ impl WithdrawalRequest {
             Some(WithdrawnLine { item, quantity, remaining })
         };
         let lines: Vec<WithdrawnLine> = order.lines.iter().filter_map(|line| withdrawn_line(line.item)).collect();
-        (!lines.is_empty()).then_some(Withdrawal::Copies { lines, letter_day: self.letter_day })
+        (!lines.is_empty()).then_some(Withdrawal { lines, letter_day: self.letter_day })
     }
 }
 
@@ -62,7 +61,7 @@ pub fn withdrawable(order: &Order, item: ItemId) -> u32 {
 /// because later ones count from what it left.
 pub fn undoable(order: &Order) -> Option<u64> {
     let (at_ms, withdrawal) = order.withdrawals().last()?;
-    withdrawal.letter_day().map(|_| at_ms)
+    withdrawal.letter_day.map(|_| at_ms)
 }
 
 /// Why a withdrawal may be late.
@@ -77,7 +76,7 @@ pub enum Lateness {
 /// Returns why the withdrawal that was recorded at `at_ms` may be late; `None` if it is certainly in time.
 pub fn lateness(order: &Order, at_ms: u64, withdrawal: &Withdrawal, zone: &Zone, days: u16) -> Option<Lateness> {
     let days = i32::from(days);
-    let sent = withdrawal.letter_day().unwrap_or_else(|| zone.day(order.clock_ms(at_ms)));
+    let sent = withdrawal.letter_day.unwrap_or_else(|| zone.day(order.clock_ms(at_ms)));
     let last = last_day(zone.day(order.reached_ms()), days);
     if order.fulfilment() != Fulfilment::Shipped || sent <= last {
         return None;

@@ -47,7 +47,7 @@ pub struct Item {
 #[derive(Clone, Copy, Debug)]
 pub struct PaymentQuery<'a> {
     pub shop_id: &'a str,
-    /// The start of the shop's success addresses. It identifies the sessions of earlier releases, which name no shop.
+    /// The start of the shop's success addresses. It identifies the sessions that name no shop.
     pub url_prefix: &'a str,
     /// The earliest time of their creation, in Unix milliseconds.
     pub since_ms: u64,
@@ -57,7 +57,7 @@ pub struct PaymentQuery<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PaidSession {
     pub charge: Charge,
-    /// The [`SessionRequest::description`]. Sessions of earlier releases have none.
+    /// The [`SessionRequest::description`], if the provider has it.
     pub description: Option<String>,
     pub created_ms: u64,
     pub success_url: String,

@@ -7,6 +7,7 @@ mod currency;
 mod error;
 mod items;
 mod key;
+mod old_formats;
 mod request;
 mod response;
 mod schema;

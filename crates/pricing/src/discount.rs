@@ -31,7 +31,7 @@ pub struct DiscountCode {
     /// How many orders can have it in all; `None` for any number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_uses: Option<u32>,
-    /// The balance that counts its uses, whatever its name becomes. Release 0.6 derived that from the name.
+    /// The balance that counts its uses, whatever its name becomes. It gets one when it is saved.
     #[serde(default, rename = "id", skip_serializing_if = "Option::is_none")]
     pub balance: Option<BalanceId>,
 }

@@ -41,7 +41,7 @@ pub(crate) enum Objection {
 }
 
 impl Standing {
-    /// Reads the standing of data, which may have the tables of an earlier version, or none.
+    /// Reads the standing of data, whose tables may be missing or not migrated yet.
     pub(crate) fn read(kind: Kind, data: &dyn Data, secret: Option<&Token>) -> sql::Result<Self> {
         let fingerprint = Fact::Secret.read(data)?;
         let has_rows = has_table(data, kind.own_table)? && first(data, kind.any_row, (), |_| Ok(()))?.is_some();

@@ -64,7 +64,7 @@ impl Fact {
         }
     }
 
-    /// Reads the value. Data of an earlier version has none.
+    /// Reads the value, if the data has one.
     pub fn read<T: DeserializeOwned>(self, from: &dyn Data) -> sql::Result<Option<T>> {
         if !has_table(from, "fact")? {
             return Ok(None);
@@ -81,7 +81,7 @@ impl Fact {
     }
 }
 
-/// Whether the data has this table. Data that no replica of this version has opened may lack some.
+/// Whether the data has this table. Backups and checks read data without migrating it, so it may lack some.
 pub fn has_table(data: &dyn Data, table: &str) -> sql::Result<bool> {
     let statement = if data.is_shared() { SHARED_TABLE } else { TABLE_IN_FILE };
     Ok(first(data, statement, [table], |_| Ok(()))?.is_some())

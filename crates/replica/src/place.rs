@@ -82,7 +82,7 @@ impl DataPlace {
         self.directory().join(self.kind.file)
     }
 
-    /// Opens the data for reading, whether its replica runs or not. The tables may be those of an earlier version.
+    /// Opens the data for reading, whether its replica runs or not. It migrates no tables.
     ///
     /// # Errors
     /// [`OpenError::Database`], also if there is no file, or [`OpenError::Shared`].

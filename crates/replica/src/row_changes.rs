@@ -31,7 +31,7 @@ impl RowChange {
         Ok(Self { seq: row.get("seq")?, key: row.get("key")? })
     }
 
-    /// Returns the last change; `None` in the data of an earlier version.
+    /// Returns the last change; `None` if the data has no table of changes.
     pub(crate) fn last(data: &dyn Data) -> sql::Result<Option<Self>> {
         if has_table(data, "row_change")? { first(data, LAST, (), Self::from_row) } else { Ok(None) }
     }

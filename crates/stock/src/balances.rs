@@ -89,13 +89,10 @@ impl Balances {
                 }
             }
             BalanceChange::Return { total, .. } => totals.returned < total,
-            BalanceChange::Block | BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
+            BalanceChange::BlockFor(_) | BalanceChange::Unblock => {
                 balance.card().ok_or(BalanceRefusal::Unknown)?;
                 revision = balance.block_revision.saturating_add(1);
-                match change {
-                    BalanceChange::BlockFor(reason) => balance.block_reason != Some(reason),
-                    _ => balance.is_blocked != (change == BalanceChange::Block),
-                }
+                balance.block_reason != entry(change).block_reason()
             }
         };
         Ok(is_new.then(|| BalanceEntry { revision, ..entry(change) }))
@@ -132,7 +129,6 @@ impl Balances {
             | BalanceChange::Open(_)
             | BalanceChange::Return { .. }
             | BalanceChange::Refuse { .. }
-            | BalanceChange::Block
             | BalanceChange::BlockFor(_)
             | BalanceChange::Reveal
             | BalanceChange::Unblock => Ok(balance),

@@ -293,19 +293,14 @@ pub struct Shelved {
     /// The number of known books with a changed field.
     pub changed: u64,
     /// The number of known books with another number of units for sale. They keep theirs.
-    #[serde(default)]
     pub other_units: u64,
     /// The number of archived books that are offered again.
-    #[serde(default)]
     pub brought_back: u64,
     /// The number of archived books that stay archived.
-    #[serde(default)]
     pub still_archived: u64,
     /// Books that the shop does not have, and that lack a title or a price. They were not imported.
-    #[serde(default)]
     pub incomplete: Vec<ItemId>,
     /// Ids that the import chose for new books, and that belong to other books by now. Those books were not imported.
-    #[serde(default)]
     pub taken: Vec<ItemId>,
 }
 

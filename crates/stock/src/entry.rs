@@ -171,7 +171,7 @@ pub enum Op {
     },
 }
 
-/// The cause of an entry. Entries that follow from sales have none, and neither have old entries.
+/// The cause of an entry. Entries that follow from sales have none.
 ///
 /// It is part of the entry, because a separate record could be lost, or be written for a change that failed. Entries also hold the
 /// previous value, which disconnected replicas would each compute differently.
@@ -341,20 +341,11 @@ mod tests {
     use std::assert_matches;
 
     #[test]
-    fn an_entry_of_before_is_read_and_is_written_again_as_it_was() {
-        let old = r#"{"op":"set","item":1,"hlc":7,"fields":{"title":"Emma","topic":"novels","cost":12.5}}"#;
-        let op: Op = serde_json::from_str(old).expect("the old format parses");
-        assert_eq!(serde_json::to_string(&op).expect("JSON"), old);
-        let Op::Set { fields, .. } = op else { panic!("a Set: {op:?}") };
-        assert_eq!((fields.isbn, fields.format, fields.description), (None, None, None));
-    }
-
-    #[test]
     fn a_cancellation_without_a_remainder_is_of_the_whole_line() {
-        let old = r#"{"op":"cancelline","order":"00000000-0000-0000-0000-000000000007","item":1,"at_ms":5}"#;
-        let op: Op = serde_json::from_str(old).expect("the old format parses");
+        let stored = r#"{"op":"cancelline","order":"00000000-0000-0000-0000-000000000007","item":1,"at_ms":5}"#;
+        let op: Op = serde_json::from_str(stored).expect("an entry");
         assert_matches!(op, Op::CancelLine { remaining: 0, .. });
-        assert_eq!(serde_json::to_string(&op).expect("JSON"), old);
+        assert_eq!(serde_json::to_string(&op).expect("JSON"), stored);
     }
 
     #[test]
@@ -365,10 +356,10 @@ mod tests {
     }
 
     #[test]
-    fn provenance_is_stored_and_absent_from_old_entries() {
-        let old = r#"{"op":"mint","item":1,"n":2,"ref":"key-x"}"#;
-        let op: Op = serde_json::from_str(old).expect("the old format parses");
-        assert_eq!((op.provenance(), serde_json::to_string(&op).expect("JSON").as_str()), (None, old));
+    fn provenance_is_stored_if_it_is_known() {
+        let stored = r#"{"op":"mint","item":1,"n":2,"ref":"key-x"}"#;
+        let op: Op = serde_json::from_str(stored).expect("an entry");
+        assert_eq!((op.provenance(), serde_json::to_string(&op).expect("JSON").as_str()), (None, stored));
         let new = r#"{"op":"set","item":1,"hlc":7,"fields":{"cost":12.5},"why":{"by":"Ann","way":"edit","at":9,"fields":{"cost":10}}}"#;
         let op: Op = serde_json::from_str(new).expect("an entry");
         assert_eq!(serde_json::to_string(&op).expect("JSON"), new);

@@ -3,9 +3,9 @@
 //! `wording.rs` writes the content once, when a document is issued. `layout.rs` and the page only arrange what is stored.
 
 mod fonts;
-mod format_2;
 pub mod labels;
 mod layout;
+mod old_formats;
 mod sheet;
 pub mod wording;
 
@@ -17,7 +17,7 @@ use settings::appearance::Logo;
 use text::Texts;
 
 pub use fonts::FONTS;
-pub use format_2::PlainDocument;
+pub use old_formats::PlainDocument;
 pub use pdf::MissingCharacters;
 pub use sheet::{Addressee, Sheet};
 
@@ -32,7 +32,7 @@ pub fn title(texts: Texts, document: &Document) -> String {
 pub enum DocumentText {
     /// A document with stored content.
     Sheet(Box<Sheet>),
-    /// A document of format 2.
+    /// A [plain](Document::is_plain) document.
     Plain(Box<PlainDocument>),
 }
 

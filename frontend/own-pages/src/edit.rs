@@ -176,7 +176,7 @@ impl Edit<'_> {
         };
         match field {
             PageField::Title if text.is_empty() && !self.id.is_built_in() => return Err(EditRefusal::NoTitle),
-            // The About text of an earlier release may be longer.
+            // A stored text that is longer than the limit can be edited, but can't grow.
             PageField::Text => check(text, MAX_TEXT.max(self.slots.get(&field.name()).chars().count()))?,
             PageField::Note(_) => {
                 let (signature, note) = split_note(text);

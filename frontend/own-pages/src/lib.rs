@@ -7,8 +7,8 @@
 mod address;
 mod edit;
 mod form;
-mod from_settings;
 pub mod markdown;
+mod old_formats;
 mod page;
 mod page_store;
 mod samples;

@@ -98,33 +98,7 @@ pub fn picture_attributes(photo: Photo) -> String {
     attributes
 }
 
-/// Returns Markdown that looks like a text by the rules of legal texts, in which only `#` has a meaning.
-pub(crate) fn from_plain(text: &str) -> String {
-    let block = |paragraph: &settings::legal_text::Paragraph| {
-        let plain = paragraph.lines.join("\n");
-        let prefix = if paragraph.is_heading { "# " } else { "" };
-        let as_typed = format!("{prefix}{plain}");
-        let shown: String = Parser::new(&as_typed).map(|event| words_of(&event).to_owned()).collect();
-        if shown == plain.replace('\n', " ") { as_typed } else { format!("{prefix}{}", escape_markdown(&plain)) }
-    };
-    paragraphs(text).iter().map(block).collect::<Vec<_>>().join("\n\n")
-}
-
-fn escape_markdown(text: &str) -> String {
-    let mut escaped = String::new();
-    // Some signs count only at the beginning of a line, or after the number there.
-    let mut is_at_beginning = true;
-    for letter in text.chars() {
-        if "\\`*_[]<&#".contains(letter) || is_at_beginning && "-+=~>.)".contains(letter) {
-            escaped.push('\\');
-        }
-        escaped.push(letter);
-        is_at_beginning = letter == '\n' || is_at_beginning && letter.is_ascii_digit();
-    }
-    escaped
-}
-
-fn words_of<'a>(event: &'a Event<'_>) -> &'a str {
+pub(crate) fn words_of<'a>(event: &'a Event<'_>) -> &'a str {
     match event {
         Event::Text(text) | Event::Code(text) | Event::InlineHtml(text) => text,
         Event::SoftBreak | Event::HardBreak => " ",

@@ -85,6 +85,20 @@ impl FromStr for PageId {
     }
 }
 
+/// Returns the slots of a page. A built-in page that was never saved gets those with which it begins.
+pub(crate) fn with_defaults(id: &PageId, mut slots: Slots) -> Slots {
+    if id.is_built_in() && !slots.has(slot::CREATED) {
+        slots.set(slot::CREATED, "0");
+        slots.set(slot::PUBLISHED, YES);
+        slots.set(&PageField::Menu.name(), YES);
+        if id.is_picks() {
+            slots.set(&PageField::Address.name(), "staff-picks");
+            slots.set(&PageField::Home.name(), YES);
+        }
+    }
+    slots
+}
+
 /// A book on a page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pick {

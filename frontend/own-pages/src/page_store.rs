@@ -4,15 +4,14 @@
 //! A frontend reads the index every few seconds, and then only the pages whose count has changed.
 
 use crate::edit::Edit;
-use crate::from_settings::with_settings;
-use crate::page::slot;
+use crate::page::{slot, with_defaults};
 use crate::slots::Slots;
 use crate::{EditRefusal, Page, PageForm, PageId, Site};
 use domain::Problem;
 use futures::{StreamExt as _, stream};
 use parking_lot::Mutex;
 use serve::clock;
-use settings::{Setting, SettingsStore, ShopSettings};
+use settings::SettingsStore;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -53,7 +52,7 @@ pub struct PageStore {
     store: Store,
     index: Table,
     catalogs: Arc<Catalogs>,
-    settings: Arc<SettingsStore>,
+    pub(crate) settings: Arc<SettingsStore>,
     preview_secret: [u8; 32],
     state: Mutex<State>,
 }
@@ -65,8 +64,8 @@ struct State {
     /// Whether the shop sells the sample books, and when that was asked.
     samples: Option<(bool, Reading)>,
     is_loaded: bool,
-    /// Made from the above, and from the texts of the two settings. `None` after a change.
-    site: Option<(Arc<Site>, [String; 2])>,
+    /// Made from the above. `None` after a change.
+    site: Option<Arc<Site>>,
 }
 
 struct StoredPage {
@@ -116,12 +115,10 @@ impl State {
         outdated
     }
 
-    fn build_site(&self, settings: &ShopSettings) -> Site {
-        // Until the pages are read, nothing tells whether staff have replaced what the settings say.
-        let settings = if self.is_loaded { settings } else { &ShopSettings::default() };
+    fn build_site(&self) -> Site {
         let built_in = [PageId::picks(), PageId::about()].map(|id| {
             let slots = self.pages.get(&id).map_or_default(|stored| stored.page.slots.clone());
-            Arc::new(Page::new(id.clone(), with_settings(&id, slots, settings)))
+            Arc::new(Page::new(id.clone(), with_defaults(&id, slots)))
         });
         let others = self.pages.values().map(|stored| Arc::clone(&stored.page));
         let others = others.filter(|page| !page.id.is_built_in() && page.slots.has(slot::CREATED));
@@ -143,15 +140,9 @@ impl PageStore {
 
     /// The last known pages. It asks no other tier.
     pub fn current(&self) -> Arc<Site> {
-        let settings = self.settings.current();
-        let sources = [Setting::Picks, Setting::About].map(|setting| settings.text(setting));
         let mut state = self.state.lock();
-        if let Some((site, _)) = state.site.as_ref().filter(|(_, used)| *used == sources) {
-            return Arc::clone(site);
-        }
-        let site = Arc::new(state.build_site(&settings));
-        state.site = Some((Arc::clone(&site), sources.map(str::to_owned)));
-        site
+        let site = state.site.take().unwrap_or_else(|| Arc::new(state.build_site()));
+        Arc::clone(state.site.insert(site))
     }
 
     /// Whether the pages have been read at least once, so that a missing one does not exist.
@@ -190,15 +181,12 @@ impl PageStore {
         let reads = stream::iter(outdated).map(|(id, edits)| self.read_page(id, edits));
         let results: Vec<_> = reads.buffer_unordered(CONCURRENT_READS).collect().await;
         results.into_iter().collect::<Result<(), _>>()?;
-        let mut state = self.state.lock();
-        if !state.is_loaded && (index.is_certain() || index.exists()) {
-            (state.is_loaded, state.site) = (true, None);
-        }
+        self.state.lock().is_loaded |= index.is_certain() || index.exists();
         Ok(())
     }
 
     /// Returns the table of a page. All callers share what it remembers.
-    fn table(&self, id: &PageId) -> Table {
+    pub(crate) fn table(&self, id: &PageId) -> Table {
         let empty = || StoredPage {
             table: self.store.table("page", id),
             contents: Contents::default(),
@@ -241,25 +229,27 @@ impl PageStore {
 
     /// Saves a form, all or nothing. It is checked against the state that it is written to. Returns whether it changed a field.
     pub async fn save(&self, id: &PageId, form: &PageForm) -> Result<bool, PageError> {
-        if id.is_built_in() {
-            self.settings.refresh().await;
-        }
         let site = self.latest().await.map_err(PageError::Store)?;
-        let settings = self.settings.current();
+        self.finish_takeover(id).await?;
         let save = |edit: &mut store::Edit| -> Result<bool, PageError> {
-            let slots = with_settings(id, Slots::from_table(edit), &settings);
+            let slots = with_defaults(id, Slots::from_table(edit));
             let changes_field = form.changes_any(&slots);
             let now_ms = clock::now_ms();
             Edit { id, slots, site: &site, now_ms }.apply(form).map_err(PageError::Refused)?.write(edit, now_ms);
             Ok(changes_field)
         };
         let changes_field = self.table(id).try_change(save).await?;
-        self.state.lock().update_page(id, None);
-        self.change_index(|index| index.increment(&EDITS, &id.to_string())).await?;
+        self.announce_edit(id).await?;
         if let Err(error) = self.forget_old_deleted_pages().await {
             tracing::debug!(?error, "an old deleted page is kept for now");
         }
         Ok(changes_field)
+    }
+
+    /// Shows the new state of a page here, and makes the other frontends read it.
+    pub(crate) async fn announce_edit(&self, id: &PageId) -> Result<(), StoreError> {
+        self.state.lock().update_page(id, None);
+        self.change_index(|index| index.increment(&EDITS, &id.to_string())).await
     }
 
     /// Moves a page before its neighbour in the menu and on the home page.

@@ -61,11 +61,6 @@ impl ShopSettings {
         self.text(Setting::OnlyLanguage).parse().ok()
     }
 
-    /// The books with which the page of staff picks begins, in their order.
-    pub fn picks(&self) -> Vec<ItemId> {
-        self.text(Setting::Picks).split(' ').filter_map(|id| id.parse().ok()).collect()
-    }
-
     /// When the state of the system is public.
     pub fn public_status(&self) -> PublicStatus {
         PublicStatus::from_value(self.text(Setting::PublicStatus)).unwrap_or(PublicStatus::WithSamples)

@@ -2,7 +2,7 @@
 //! `US 4.50; name Media Mail; days 2-8; books only; codes 53703, 537*`.
 
 use super::typed;
-use domain::address::AddressFormat;
+use crate::old_formats::saved_postal_code;
 use domain::address::normal_area;
 use domain::billing::{DeliveryDays, Tariff};
 use domain::customer::Country;
@@ -96,19 +96,12 @@ pub(crate) fn read_days(text: &str, texts: Texts) -> Result<DeliveryDays, String
 pub(crate) fn read_codes(country: Country, text: &str, texts: Texts) -> Result<Vec<String>, String> {
     let mut codes = Vec::new();
     for entry in text.split([',', ';', '\n']).map(str::trim).filter(|entry| !entry.is_empty()) {
-        let words = || entry.split_whitespace().map(|word| read_code(country, word)).collect();
+        let read_code = |word| normal_area(country, word).or_else(|| saved_postal_code(country, word));
+        let words = || entry.split_whitespace().map(read_code).collect();
         let found: Option<Vec<String>> = normal_area(country, entry).map(|code| vec![code]).or_else(words);
         codes.extend(found.ok_or_else(|| texts.rates().invalid_code(entry))?);
     }
     Ok(codes)
-}
-
-/// Earlier releases have saved words that cover no code. Those are still read, and [`useless_code`] keeps them from being saved again.
-fn read_code(country: Country, word: &str) -> Option<String> {
-    let is_word = word.trim_end_matches('*').chars().all(|letter| letter.is_ascii_alphanumeric());
-    let has_parts = AddressFormat::from_country(country).postal_code?.example.contains(' ');
-    let was_saved = is_word && word.len() > 1 && (word.ends_with('*') || has_parts && word.len() <= 4);
-    normal_area(country, word).or_else(|| was_saved.then(|| word.to_uppercase()))
 }
 
 /// Returns the mistake of a rate that is limited to something that no postal code matches.

@@ -10,9 +10,6 @@ pub(crate) const LINE: usize = 200;
 pub(crate) const PARAGRAPH: usize = 1_000;
 /// Maximum bytes of a text with a line for each row.
 pub(crate) const TABLE: usize = 20_000;
-/// Maximum bytes of the text of a page. Earlier releases read no more.
-const PAGE: usize = 58_807;
-const _: () = assert!(PAGE <= store::MAX_TEXT_BYTES);
 const MAX_DAYS: u16 = 365;
 /// The text of a box with a tick.
 pub(crate) const YES: &str = "yes";
@@ -49,7 +46,7 @@ impl Kind {
         match self {
             Self::Paragraph | Self::Password => PARAGRAPH,
             Self::Table => TABLE,
-            Self::Page => PAGE,
+            Self::Page => store::MAX_TEXT_BYTES,
             Self::Internal(bytes) => *bytes,
             _ => LINE,
         }

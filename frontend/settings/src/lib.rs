@@ -21,6 +21,7 @@ mod kind;
 pub mod legal_text;
 mod mail_texts;
 mod mistakes;
+mod old_formats;
 mod orders;
 pub mod payment_method;
 pub mod proposals;

@@ -160,7 +160,6 @@ mod tests {
         );
     }
 
-    /// Version 0.6.0 accepted such addresses.
     #[test]
     fn an_address_that_gets_no_mail_can_be_read_but_not_saved() {
         use Setting::{Email, Smtp, Suppliers, Url};

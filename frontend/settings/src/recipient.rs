@@ -280,7 +280,6 @@ impl Recipient {
                 .as_ref()
                 .map(|shipment| shipment.tariff.clone())
                 .filter(|tariff| !tariff.steps.is_empty()),
-            vat: None,
             language: self.language.tag().into(),
             books: Vec::new(),
             no_mail: self.customer.email.is_none(),

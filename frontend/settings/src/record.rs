@@ -5,7 +5,7 @@ use super::secret::{SECRETS, Secret};
 use super::{Setting, SettingTexts};
 use store::{Contents, Edit, Kind};
 
-const TEXT: Kind<String> = Kind::long_text("");
+pub(super) const TEXT: Kind<String> = Kind::long_text("");
 
 pub(super) fn texts(table: &Contents, cipher: &SettingsCipher) -> SettingTexts {
     let mut texts: SettingTexts = Setting::ALL.map(|setting| (setting, plain_text(table, setting))).into();
@@ -22,16 +22,7 @@ pub(super) fn plain_text(table: &Contents, setting: Setting) -> String {
     table.get(&TEXT, setting.name()).unwrap_or_default()
 }
 
-/// Whether the table has a secret that is not encrypted.
-pub(super) fn has_plain_secret(table: &Contents) -> bool {
-    SECRETS.iter().any(|secret| is_plain(table, secret))
-}
-
-fn is_plain(table: &Contents, secret: &Secret) -> bool {
-    table.has(&TEXT, secret.setting.name())
-}
-
-/// Writes the settings that differ from the stored ones, and encrypts plain secrets. `new` has every setting.
+/// Writes the settings that differ from the stored ones. `new` has every setting.
 pub(super) fn write(edit: &mut Edit, cipher: &SettingsCipher, new: &SettingTexts) {
     let old = texts(edit, cipher);
     let differs = |setting: &Setting| old[setting] != new[setting];
@@ -39,11 +30,14 @@ pub(super) fn write(edit: &mut Edit, cipher: &SettingsCipher, new: &SettingTexts
         edit.put(&TEXT, setting.name(), &new[&setting]);
     }
     for secret in &SECRETS {
-        if differs(&secret.setting) || secret.recipient.as_ref().is_some_and(differs) || is_plain(edit, secret) {
-            edit.remove(&TEXT, secret.setting.name());
-            edit.put(&TEXT, secret.item, &cipher.seal(secret.setting, secret.recipient_in(new), &new[&secret.setting]));
+        if differs(&secret.setting) || secret.recipient.as_ref().is_some_and(differs) {
+            write_secret(edit, cipher, secret, new);
         }
     }
+}
+
+pub(super) fn write_secret(edit: &mut Edit, cipher: &SettingsCipher, secret: &Secret, texts: &SettingTexts) {
+    edit.put(&TEXT, secret.item, &cipher.seal(secret.setting, secret.recipient_in(texts), &texts[&secret.setting]));
 }
 
 #[cfg(test)]
@@ -81,23 +75,13 @@ mod tests {
     }
 
     #[test]
-    fn a_plain_password_is_read_and_then_encrypted() {
-        let mut table = Contents::default();
-        store(&mut table, "smtp_password", "open sesame");
-        assert_eq!(read(&table, Setting::SmtpPassword), "open sesame");
-        save(&mut table, 2, &[]);
-        assert_eq!(read(&table, Setting::SmtpPassword), "open sesame");
-        assert!(!format!("{table:?}").contains("sesame"));
-        assert_eq!(texts(&table, &SettingsCipher::new("other"))[&Setting::SmtpPassword], "");
-    }
-
-    #[test]
-    fn a_password_that_an_earlier_version_encrypted_is_read() {
+    fn a_stored_password_opens_with_the_shops_secret_alone() {
         let mut table = Contents::default();
         store(&mut table, "smtp", "a:25");
         let sealed = "7c97f483560740f4b269646e0128b562.3k4zQ12jQqPkoOPjbxESFdrOaKgZNGIxwVYi";
         store(&mut table, "smtp_password_sealed", sealed);
         assert_eq!(read(&table, Setting::SmtpPassword), "open sesame");
+        assert_eq!(texts(&table, &SettingsCipher::new("other"))[&Setting::SmtpPassword], "");
     }
 
     #[test]

@@ -8,7 +8,7 @@ use crate::kind::Kind;
 /// How a secret is stored.
 pub(super) struct Secret {
     pub(super) setting: Setting,
-    /// The item with the encrypted text. The item with the setting's own name has a plain one, in data of earlier versions.
+    /// The item with the encrypted text.
     pub(super) item: &'static str,
     /// The context from which its key is derived.
     pub(super) context: &'static str,

@@ -23,15 +23,8 @@ pub enum SettingsSection {
 }
 
 /// The settings on the page **Appearance**, which has its own layout.
-const APPEARANCE: [Setting; 7] = [
-    Setting::Accent,
-    Setting::Headline,
-    Setting::Introduction,
-    Setting::OnlyLanguage,
-    Setting::Picks,
-    Setting::About,
-    Setting::PublicStatus,
-];
+const APPEARANCE: [Setting; 5] =
+    [Setting::Accent, Setting::Headline, Setting::Introduction, Setting::OnlyLanguage, Setting::PublicStatus];
 
 const _: () = {
     let mut index = 0;

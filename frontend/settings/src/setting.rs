@@ -218,10 +218,6 @@ settings! {
     Photo: "photo", Internal(LINE), desk_appearance.photo;
     /// The language of all pages for customers; empty if they can choose.
     OnlyLanguage: "only_language", Language, desk_appearance.languages;
-    /// The books with which the page of staff picks begins.
-    Picks: "picks", Paragraph, desk_appearance.picks;
-    /// The text with which the page about the shop begins.
-    About: "about", Page, desk_appearance.about;
     /// Whether visitors see the state of the replicas and the number of orders.
     PublicStatus: "public_status", Line, desk_appearance.public_status;
     /// The bucket of the off-site copy with its key, and the public key for its files, as JSON. It is stored encrypted.

@@ -43,7 +43,7 @@ pub struct SettingsStore {
     pub zip_tables: ZipTables,
     store: Store,
     table: Table,
-    cipher: SettingsCipher,
+    pub(crate) cipher: SettingsCipher,
     /// The settings before the first read.
     defaults: Arc<ShopSettings>,
     access_file: Option<AccessFile>,
@@ -152,22 +152,11 @@ impl SettingsStore {
         drop(self.cached.subscribe().wait_for(is_set_up).await);
     }
 
-    /// Reads the settings periodically, and encrypts plain secrets. Never returns, unless the shop has no carts.
+    /// Reads the settings periodically. Never returns, unless the shop has no carts.
     pub async fn keep_current(&self) {
         while !self.store.is_none() {
             tokio::time::sleep(if self.table.is_confirmed() { REFRESH_INTERVAL } else { RETRY_INTERVAL }).await;
-            // Without a quorum, a plain secret may be one that has been replaced.
-            if self.refresh().await && record::has_plain_secret(&self.table.last()) {
-                self.encrypt_secrets().await;
-            }
-        }
-    }
-
-    async fn encrypt_secrets(&self) {
-        let encrypt = |edit: &mut Edit| record::write(edit, &self.cipher, &record::texts(edit, &self.cipher));
-        match self.change(encrypt).await {
-            Ok(()) => tracing::info!("the secret settings are encrypted now"),
-            Err(error) => tracing::warn!(%error, "a secret setting is not encrypted yet"),
+            self.refresh().await;
         }
     }
 
@@ -224,7 +213,6 @@ impl SettingsStore {
                     read.loaded_zip_table.clone_from(&settings.loaded_zip_table);
                     *settings = Arc::new(read);
                 }
-                // Another version of the program may have written them.
                 Err(errors) if Arc::ptr_eq(settings, &self.defaults) || settings.are_unreadable() => {
                     tracing::error!(
                         ?errors,
@@ -293,6 +281,11 @@ impl SettingsStore {
     /// The last known table, which also has the staff and the API tokens; `None` before the first read.
     pub fn contents(&self) -> Option<Contents> {
         self.cached.borrow().as_ref().map(|(table, _)| table.clone())
+    }
+
+    /// Reads the table; `None` unless a quorum responds.
+    pub async fn certain_contents(&self) -> Option<Contents> {
+        self.refresh().await.then(|| self.table.last())
     }
 
     /// Changes the table, like [`Table::change`].

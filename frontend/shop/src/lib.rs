@@ -9,6 +9,7 @@ pub mod buying;
 pub mod common;
 pub mod gift_cards;
 pub mod mails;
+mod old_formats;
 pub mod order_reader;
 pub mod orders;
 pub mod people;
@@ -44,4 +45,5 @@ pub struct Shop {
     pub changes: common::change_record::ChangeRecord,
     /// The currency sign after prices: `€`.
     pub currency: Arc<common::currency::Currency>,
+    store: store::Store,
 }

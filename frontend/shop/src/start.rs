@@ -201,6 +201,7 @@ impl Shop {
             settings,
             changes,
             currency,
+            store: store.clone(),
         }
     }
 
@@ -215,6 +216,7 @@ impl Shop {
         task::spawn(async move { shop.pages.keep_current().await });
         let shop = Arc::clone(self);
         task::spawn(async move { shop.people.staff.sign_outs.keep_current().await });
+        task::spawn(crate::old_formats::rewrite(Arc::clone(self)));
         task::spawn(Arc::clone(&self.orders).run_outbox());
         task::spawn(self.till.clone().keep_finishing());
         task::spawn(Arc::clone(&self.square).keep_fetching());

@@ -11,7 +11,7 @@ use base64::engine::general_purpose::STANDARD;
 const PIECE_BYTES: usize = 160_000;
 /// Bytes of a part. Their Base64 fits into a field.
 const PART_BYTES: usize = 1_497;
-/// The field is called `png` in files of every type, because earlier releases read that name.
+/// The field is called `png` in files of every type.
 const PART: Kind<String> = Kind::text("", "png");
 
 /// The files of one group.

@@ -18,8 +18,7 @@ pub trait Record: Sized {
 
 /// One type of record. A table can have several: each record is stored under its kind's prefix and its key.
 ///
-/// Prefixes and the names of fields are part of the stored format. A record that can't be decoded is left alone, because another
-/// release may have written it.
+/// Prefixes and the names of fields are part of the stored format. A record that can't be decoded is left alone.
 pub struct Kind<T> {
     pub(crate) prefix: &'static str,
     /// The name of the only field, for the kinds that have one.

@@ -13,6 +13,7 @@
 mod contents;
 mod files;
 mod kind;
+mod old_formats;
 mod shard;
 mod table;
 mod texts;

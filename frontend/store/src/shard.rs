@@ -7,6 +7,7 @@
 //! The shard is the merge of all its objects instead. A record moves when it is written: its new entry goes to the last object, and its
 //! old entry is dropped from the full one, which needs no actor.
 
+use crate::old_formats::first_valid;
 use crate::{Fields, StoreError};
 use crdt::{Actor, Context, CounterMap, EditError, Limits, Line, Lines, MAX_ACTORS, Object};
 use std::collections::BTreeMap;
@@ -42,9 +43,8 @@ pub(crate) fn is_full(object: &CounterMap) -> bool {
     object.version().len() >= FULL
 }
 
-/// Returns the actor that marks the successor at this position. Releases up to 0.6 began a successor with a copy of all items, and
-/// without the mark. Such a successor replaces the objects before it.
-const fn mark(position: usize) -> Actor {
+/// Returns the actor that marks the object at this position as a successor.
+pub(crate) const fn mark(position: usize) -> Actor {
     Actor::from_bits(u128::MAX - position as u128)
 }
 
@@ -68,15 +68,9 @@ impl Shard {
         merged.filter(|objects| *objects != self.objects).map(Self::new)
     }
 
-    /// The position of the first object that has not been replaced.
-    fn first_valid(&self) -> usize {
-        let is_copy = |position: &usize| self.objects[*position].version().get(mark(*position)) == 0;
-        (0..self.objects.len()).rfind(is_copy).unwrap_or(0)
-    }
-
     fn merged(&self) -> CounterMap {
         let mut merged = CounterMap::new();
-        for object in &self.objects[self.first_valid()..] {
+        for object in &self.objects[first_valid(&self.objects)..] {
             merged.merge(object);
         }
         merged
@@ -107,7 +101,7 @@ impl Shard {
         }
         apply(&mut merged, writes, author).map_err(|error| too_large(&error))?;
 
-        let earlier = self.first_valid()..open;
+        let earlier = first_valid(&self.objects)..open;
         let has_written = |position: usize, actor| self.objects[position].version().get(actor) > 0;
         let newest = merged.part(|actor| !earlier.clone().any(|position| has_written(position, actor)));
         // The replicas would refuse it, and look as if they were down.
@@ -188,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn a_successor_of_an_earlier_release_replaces_its_predecessor() {
+    fn a_successor_without_the_mark_replaces_its_predecessor() {
         let mut copy = Contents::default();
         copy.edit_as(2, |edit| edit.put(&NUMBER, "kept", &1)).expect("room");
         let objects = [full_table(&["deleted", "kept"]), copy].map(|table| table.shards[0].objects[0].clone());

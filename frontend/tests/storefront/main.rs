@@ -16,6 +16,7 @@ mod fakes;
 mod languages;
 mod list_pages;
 mod lists;
+mod old_formats;
 mod order_history;
 mod orders;
 mod pages;

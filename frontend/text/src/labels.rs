@@ -64,7 +64,7 @@ impl Texts {
 
     /// Returns the sentence that confirms a withdrawal, which was recorded at `at_ms`.
     pub fn withdrawal_receipt(self, at_ms: u64, withdrawal: &Withdrawal, zone: &Zone) -> String {
-        match withdrawal.letter_day() {
+        match withdrawal.letter_day {
             Some(day) => self.withdrawal().letter_received(self.day(day)),
             None => self.withdrawal().received(self.moment(at_ms, zone).shown),
         }

@@ -7,6 +7,7 @@ use super::{JOURNALLED, OrderTables, Store};
 use cluster::Tier;
 use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, DueDocument, Letterhead};
+use domain::booking::{Booking, Direction};
 use domain::calendar::{Date, Zone};
 use domain::customer::{CustomerId, Handover, Payment, SealedCustomer, Terms};
 use domain::customer_edit::{CustomerEdit, CustomerPart};
@@ -43,7 +44,6 @@ impl Opened {
             follow_up: domain::follow_up::FollowUp::default(),
             delivery: Money::from_cents(390).expect("a price"),
             tariff: None,
-            vat: None,
             language: "en".into(),
             books: Vec::new(),
             no_mail: false,
@@ -197,7 +197,7 @@ async fn the_data_of_a_customer_are_kept_until_they_are_erased(engine: Engine) {
     tier.place_for(2, id(2)).await;
     assert_eq!(tier.store.missing_customers(None, 9).await.expect("read"), [id(2)]);
     keep(id(3), "on the invoice").await;
-    tier.record(order, EventKind::Paid(390)).await;
+    tier.record(order, payment(390)).await;
     tier.issue(order, Some(id(3))).await;
     let edit = CustomerEdit { number: 1, customer: id(4), parts: [CustomerPart::Name].into() };
     tier.record(order, EventKind::CustomerEdited(edit)).await;
@@ -227,7 +227,7 @@ async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
     };
     for number in 1..=3 {
         let order = tier.place_for(number, CustomerId(uuid::Uuid::from_u128(number.into()))).await;
-        tier.record(order, EventKind::Paid(390)).await;
+        tier.record(order, payment(390)).await;
         orders.push(order);
     }
     assert_eq!(due(5 * DAY_MS).await, [Task::Issue(0); 3]);
@@ -244,4 +244,9 @@ async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
     }
     tier.replica.stop().await;
     tier.writer.finished().await;
+}
+
+/// The first payment of an order.
+const fn payment(cents: u64) -> EventKind {
+    EventKind::Booked(Booking { before: 0, direction: Direction::Payment, cents, method: None, form: None })
 }

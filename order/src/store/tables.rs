@@ -5,6 +5,7 @@ pub(super) mod customers;
 pub(super) mod events;
 pub(super) mod listing;
 mod machine;
+mod old_formats;
 
 use cluster::Tier;
 use domain::order::{ListPosition, Order};
@@ -48,6 +49,7 @@ pub const KIND: Kind = Kind {
         replica::ROW_CHANGE_TABLE,
         include_str!("../../tables/11_customer_changes.sql"),
         include_str!("../../tables/12_number_periods.sql"),
+        include_str!("../../tables/13_taxes_of_sales.sql"),
     ],
     pages: replica::Pages::FOR_PURCHASES,
     shared: Some(SharedTables {
@@ -64,6 +66,7 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/10_relist.sql"),
             replica::SHARED_ROW_CHANGE_TABLE,
             include_str!("../../tables/postgres/6_customer_changes.sql"),
+            include_str!("../../tables/13_taxes_of_sales.sql"),
         ],
         // Earlier programs would list orders by other rules, and can't read all events.
         works_since: 9,

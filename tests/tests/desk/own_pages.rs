@@ -163,18 +163,6 @@ async fn the_sample_pages_go_with_the_sample_books() {
 }
 
 #[tokio::test]
-async fn the_picks_and_the_about_text_of_earlier_releases_become_pages() {
-    let service = start().await;
-    let (desk, visitor) = (&service.desk, service.shop.customer());
-    let settings = [("picks", "2 1"), ("about", "# Our story\nBooks *and* tea_time_.\n1. floor")];
-    service.submits("/desk/settings", &settings).await;
-    assert_eq!(linked_books(&visitor.opens("/pages/staff-picks").await.text), ["2", "1"]);
-    assert_has(&visitor.opens("/about").await.text, &[">Our story</h2>", "Books *and* tea_time_.<br>1. floor"]);
-    edit(desk, "/desk/pages/picks", &[("note-2", "A spy story.")]).await.has_status(303);
-    visitor.opens("/").await.has_text(&["A spy story."]);
-}
-
-#[tokio::test]
 async fn a_shop_can_offer_one_language() {
     let service = start().await;
     let (visitor, appearance) = (service.shop.customer(), "/desk/settings/appearance");

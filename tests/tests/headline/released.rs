@@ -403,39 +403,25 @@ async fn works_as_since_format_4(shop: &Cluster, expected: &Value) {
     corrects_invoices(shop, &expected["customer_orders"]).await;
 }
 
-#[tokio::test]
-async fn data_of_format_1_opens_whole() {
-    format_1(Route::Update).await;
+/// Defines a test for each row: its name, the checks of its release, and its route.
+macro_rules! cases {
+    ($($(#[$attribute:meta])* $name:ident: $checks:ident, $route:ident;)*) => { $(
+        #[tokio::test]
+        $(#[$attribute])*
+        async fn $name() {
+            $checks(Route::$route).await;
+        }
+    )* };
 }
 
-#[tokio::test]
-async fn data_of_format_2_opens_whole() {
-    format_2(Route::Update).await;
-}
-
-#[tokio::test]
-async fn data_of_format_3_opens_whole() {
-    format_3(Route::Update).await;
-}
-
-#[tokio::test]
-async fn data_of_format_4_opens_whole() {
-    format_4(Route::Update).await;
-}
-
-#[tokio::test]
-async fn data_of_format_5_opens_whole() {
-    format_5(Route::Update).await;
-}
-
-#[tokio::test]
-async fn data_of_format_6_opens_whole() {
-    format_6(Route::Update).await;
-}
-
-#[tokio::test]
-async fn data_of_format_7_opens_whole() {
-    format_7(Route::Update).await;
+cases! {
+    data_of_format_1_opens_whole: format_1, Update;
+    data_of_format_2_opens_whole: format_2, Update;
+    data_of_format_3_opens_whole: format_3, Update;
+    data_of_format_4_opens_whole: format_4, Update;
+    data_of_format_5_opens_whole: format_5, Update;
+    data_of_format_6_opens_whole: format_6, Update;
+    data_of_format_7_opens_whole: format_7, Update;
 }
 
 #[tokio::test]
@@ -451,93 +437,21 @@ async fn data_of_format_2_opens_whole_with_postgres() {
 mod slow {
     use super::{Route, format_1, format_2, format_3, format_4, format_5, format_6, format_7};
 
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn data_of_format_1_is_backed_up_whole() {
-        format_1(Route::Backup).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn data_of_format_2_is_backed_up_whole_at_full_bounds() {
-        format_2(Route::Backup).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn data_of_format_3_is_backed_up_whole_at_full_bounds() {
-        format_3(Route::Backup).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn data_of_format_4_is_backed_up_whole_at_full_bounds() {
-        format_4(Route::Backup).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn data_of_format_5_is_backed_up_whole_at_full_bounds() {
-        format_5(Route::Backup).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn data_of_format_6_is_backed_up_whole_at_full_bounds() {
-        format_6(Route::Backup).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn data_of_format_7_is_backed_up_whole_at_full_bounds() {
-        format_7(Route::Backup).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn backup_file_of_data_format_3_is_restored_whole() {
-        format_3(Route::BackupFile).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn backup_file_of_data_format_4_is_restored_whole_at_full_bounds() {
-        format_4(Route::BackupFile).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn backup_file_of_data_format_5_is_restored_whole_at_full_bounds() {
-        format_5(Route::BackupFile).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn backup_file_of_data_format_6_is_restored_whole_at_full_bounds() {
-        format_6(Route::BackupFile).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn backup_file_of_data_format_7_is_restored_whole() {
-        format_7(Route::BackupFile).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn offsite_copy_of_format_5_is_restored_whole() {
-        format_5(Route::OffsiteCopy).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn offsite_copy_of_format_6_is_restored_whole() {
-        format_6(Route::OffsiteCopy).await;
-    }
-
-    #[tokio::test]
-    #[ignore = "slow"]
-    async fn offsite_copy_of_format_7_is_restored_whole() {
-        format_7(Route::OffsiteCopy).await;
+    cases! {
+        #[ignore = "slow"] data_of_format_1_is_backed_up_whole: format_1, Backup;
+        #[ignore = "slow"] data_of_format_2_is_backed_up_whole_at_full_bounds: format_2, Backup;
+        #[ignore = "slow"] data_of_format_3_is_backed_up_whole_at_full_bounds: format_3, Backup;
+        #[ignore = "slow"] data_of_format_4_is_backed_up_whole_at_full_bounds: format_4, Backup;
+        #[ignore = "slow"] data_of_format_5_is_backed_up_whole_at_full_bounds: format_5, Backup;
+        #[ignore = "slow"] data_of_format_6_is_backed_up_whole_at_full_bounds: format_6, Backup;
+        #[ignore = "slow"] data_of_format_7_is_backed_up_whole_at_full_bounds: format_7, Backup;
+        #[ignore = "slow"] backup_file_of_data_format_3_is_restored_whole: format_3, BackupFile;
+        #[ignore = "slow"] backup_file_of_data_format_4_is_restored_whole_at_full_bounds: format_4, BackupFile;
+        #[ignore = "slow"] backup_file_of_data_format_5_is_restored_whole_at_full_bounds: format_5, BackupFile;
+        #[ignore = "slow"] backup_file_of_data_format_6_is_restored_whole_at_full_bounds: format_6, BackupFile;
+        #[ignore = "slow"] backup_file_of_data_format_7_is_restored_whole: format_7, BackupFile;
+        #[ignore = "slow"] offsite_copy_of_format_5_is_restored_whole: format_5, OffsiteCopy;
+        #[ignore = "slow"] offsite_copy_of_format_6_is_restored_whole: format_6, OffsiteCopy;
+        #[ignore = "slow"] offsite_copy_of_format_7_is_restored_whole: format_7, OffsiteCopy;
     }
 }

@@ -231,7 +231,6 @@ pub(crate) fn collection_terms(order: OrderId) -> Terms {
         follow_up: FollowUp::default(),
         delivery: Money::default(),
         tariff: None,
-        vat: None,
         language: String::new(),
         books: Vec::new(),
         no_mail: true,

@@ -101,7 +101,7 @@ pub(super) fn write(to: &dyn Data, shelf: &Shelf) -> sql::Result<()> {
         let state = shelf.balances().balance(id);
         let ending = state.card().map_or_default(|card| card.ending.to_string());
         let opened_ms = state.issue.map(|(at_ms, _)| signed(at_ms));
-        (id.to_string(), opened_ms, ending, state.is_overdrawn() && !state.is_blocked, json(&state))
+        (id.to_string(), opened_ms, ending, state.is_overdrawn() && !state.is_blocked(), json(&state))
     };
     each(to, SET_BALANCE, changed.into_iter().map(row))?;
     each(to, ADD_ENTRY, shelf.new_balance_rows().iter().map(entry_row))

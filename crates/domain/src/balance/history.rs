@@ -76,17 +76,15 @@ impl CardHistory {
 
     /// Why the card is blocked; `None` if it is not.
     pub fn block_reason(&self) -> Option<BlockReason> {
-        self.latest_block(|_| true)
+        self.balance.block_reason
     }
 
     /// Why staff have blocked the card, whether or not its payment has gone back since.
     pub fn block_by_staff(&self) -> Option<BlockReason> {
-        self.latest_block(|entry| !entry.by.is_anonymous() && entry.block_reason() != Some(BlockReason::Unpaid))
-    }
-
-    fn latest_block(&self, counts: impl Fn(&BalanceEntry) -> bool) -> Option<BlockReason> {
-        let entries = self.entries.iter().filter(|entry| entry.revision > 0 && counts(entry));
-        entries.map(|entry| (entry.revision, entry.block_reason())).max()?.1
+        let is_by_staff = |entry: &&BalanceEntry| {
+            entry.revision > 0 && !entry.by.is_anonymous() && entry.block_reason() != Some(BlockReason::Unpaid)
+        };
+        self.entries.iter().filter(is_by_staff).map(|entry| (entry.revision, entry.block_reason())).max()?.1
     }
 
     /// What money was taken for, also if it has come back.
@@ -146,7 +144,6 @@ impl CardHistory {
                 BalanceChange::Take { .. } => figures.spent -= cents,
                 BalanceChange::Return { .. } => figures.refunded += cents,
                 BalanceChange::Refuse { .. }
-                | BalanceChange::Block
                 | BalanceChange::BlockFor(_)
                 | BalanceChange::Unblock
                 | BalanceChange::Reveal => (),

@@ -1,12 +1,12 @@
 //! Invoices and credit notes: which of them are valid, and their amounts.
 
 use super::content::Content;
-use super::{Amounts, Charges, DueDocument, RateAmounts, signed};
-use crate::calendar::{Date, Zone};
+use super::{Amounts, Charges, DueDocument};
+use crate::calendar::Date;
 use crate::customer::CustomerId;
 use crate::event::EventKind;
 use crate::order::Order;
-use crate::tax::{Tax, Taxes};
+use crate::tax::Taxes;
 use crate::{Fulfilment, ItemId, Money, range};
 use serde::{Deserialize, Serialize};
 
@@ -29,9 +29,9 @@ pub enum Hold {
 /// The parties of a document at the time of its issue.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Letterhead {
-    /// The shop's name, address and tax number, with line breaks; only in format 2.
+    /// The shop's name, address and tax number, with line breaks, for a [plain](Document::is_plain) document.
     pub seller: String,
-    /// The instructions for the payment; only in format 2.
+    /// The instructions for the payment, for a plain document.
     pub bank: String,
     /// The currency sign.
     pub currency: String,
@@ -63,6 +63,9 @@ pub struct DocumentDraft {
 }
 
 /// An invoice or a credit note. It never changes.
+///
+/// Not every document stores all its parts. Read them with [`Self::kind`], [`Self::day_of_issue`], [`Order::document_amounts`] and
+/// [`Order::invoice_taxes`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Document {
     /// The series of its number. One actor writes it, for one year.
@@ -72,33 +75,30 @@ pub struct Document {
     pub serial: u64,
     /// Its position among the documents of the order: 0 for the first invoice.
     pub index: usize,
-    /// `None` up to format 3, where the position says it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    kind: Option<DocumentKind>,
+    pub(crate) kind: Option<DocumentKind>,
     /// The number of the document before it, unless it is the first credit note. It is void if that one is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     follows: Option<String>,
     /// See [`DueDocument::price_changes`].
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub price_changes: Vec<(ItemId, i64)>,
-    /// The copies that it charges or credits. The delivery is set in format 2 only: see [`Order::document_amounts`].
+    /// The copies that it charges or credits. The price of the delivery is among its amounts.
     pub charges: Charges,
     pub letterhead: Letterhead,
-    /// The day of its issue; `None` in format 2.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub day: Option<Date>,
-    /// Its amounts; `None` in format 2.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amounts: Option<Amounts>,
-    /// How the order is taxed from now on; `None` in credit notes and in format 2.
+    /// How the order is taxed from now on; `None` in credit notes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Taxes>,
-    /// Its wording; `None` in format 2.
+    /// Its wording, unless it is [plain](Self::is_plain).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub content: Option<Content>,
-    /// The years for which it keeps the customer's address; `None` in format 2.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub retention_years: Option<u8>,
+    /// The years for which it keeps the customer's address.
+    #[serde(default = "crate::old_formats::retention_years")]
+    pub retention_years: u8,
 }
 
 impl Document {
@@ -128,7 +128,7 @@ impl Document {
             amounts: Some(amounts),
             taxes: (kind == DocumentKind::Invoice).then(|| order.taxes()),
             content: Some(content),
-            retention_years: Some(retention_years),
+            retention_years,
         }
     }
 
@@ -137,18 +137,9 @@ impl Document {
         format!("{}-{:06}", self.series, self.serial)
     }
 
-    pub fn kind(&self) -> DocumentKind {
-        self.kind.unwrap_or(if self.index == 0 { DocumentKind::Invoice } else { DocumentKind::CreditNote })
-    }
-
     /// Whether it is an invoice; otherwise it corrects one.
     pub fn is_invoice(&self) -> bool {
         self.kind() == DocumentKind::Invoice
-    }
-
-    /// The day of its issue. `issued_ms` is the time of its event.
-    pub fn day_of_issue(&self, issued_ms: u64) -> Date {
-        self.day.unwrap_or_else(|| Zone::UTC.day(issued_ms))
     }
 
     /// The last day for the payment, in the language of the order.
@@ -191,7 +182,7 @@ impl Order {
         self.valid_documents().take(index).filter(|document| document.is_invoice()).last()
     }
 
-    /// Whether its documents belong to a test series. Credit notes follow their invoice, which has a real number in format 3.
+    /// Whether its documents belong to a test series. Credit notes are in the series of their invoice.
     pub fn has_test_documents(&self) -> bool {
         self.has_test_payment()
             && self.valid_document(0).is_none_or(|invoice| invoice.series.starts_with(TEST_SERIES_PREFIX))
@@ -200,28 +191,6 @@ impl Order {
     /// The document that replaces this one, if it is void.
     pub fn replacement_of(&self, document: &Document) -> Option<&Document> {
         self.valid_documents().take(document.index.saturating_add(1)).last().filter(|valid| *valid != document)
-    }
-
-    /// The amounts of one of its documents. Those that it credits are negative.
-    pub fn document_amounts(&self, document: &Document) -> Amounts {
-        document.amounts.clone().unwrap_or_else(|| self.format_2_amounts(document))
-    }
-
-    /// Documents of format 2 store no tax. That of a credit note is what it takes off the tax of the earlier documents.
-    fn format_2_amounts(&self, document: &Document) -> Amounts {
-        let rate = self.terms.as_ref().and_then(|terms| terms.vat);
-        let total = document.charges.price_cents();
-        let earlier = self.valid_documents().take(document.index).map(|earlier| earlier.charges.price_cents());
-        let billed = earlier.reduce(u64::saturating_sub).unwrap_or(0).max(total);
-        let tax = rate.map_or(0, |rate| rate.within(billed, 1) - rate.within(billed - total, 1));
-        let sign = if document.is_invoice() { 1 } else { -1 };
-        let amounts = RateAmounts {
-            tax: rate.map(Tax::from),
-            delivery: sign * i64::from(document.charges.delivery.cents()),
-            net: sign * signed(total - tax),
-            tax_cents: sign * signed(tax),
-        };
-        Amounts { is_tax_added: false, rates: vec![amounts] }
     }
 
     /// The time that decides the tax rates, in Unix milliseconds: when it was packed, or else paid in full. `None` before that.

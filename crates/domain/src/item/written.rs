@@ -3,13 +3,12 @@
 //!
 //! Nearly always all fields were written at once. So `t` has the stamp of most fields, and such a field contains only its
 //! value, `["Emma"]`. A field with another stamp has it after the value, `[12.5, 1797575415725, "ba72…"]`. Fields that were
-//! never written are omitted. Until version 0.1 each field had its own stamp, `{"v": "Emma", "t": [1797575415725, "ba72…"]}`.
-//! That form can still be read.
+//! never written are omitted.
 
 use super::{ItemState, Part, Register, Stamp};
 use crate::{ItemId, with_book_fields};
 use journal::ActorId;
-use serde::de::{self, MapAccess, SeqAccess, Visitor};
+use serde::de::{self, SeqAccess, Visitor};
 use serde::ser::{SerializeSeq as _, SerializeStruct as _};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
@@ -81,7 +80,7 @@ impl<T: Default> Default for Field<T> {
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Field<T> {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        from.deserialize_any(FieldVisitor(PhantomData))
+        from.deserialize_seq(FieldVisitor(PhantomData))
     }
 }
 
@@ -105,11 +104,6 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for FieldVisitor<T> {
         };
         Ok(Field { value, stamp })
     }
-
-    fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<Field<T>, A::Error> {
-        let Register { value, stamp } = Register::deserialize(de::value::MapAccessDeserializer::new(fields))?;
-        Ok(Field { value, stamp: Some(stamp) })
-    }
 }
 
 macro_rules! define_read {
@@ -117,8 +111,7 @@ macro_rules! define_read {
         #[derive(Deserialize)]
         struct Read {
             id: ItemId,
-            #[serde(default)]
-            t: Option<Stamp>,
+            t: Stamp,
             $(#[serde(default)] $name: Field<$type>,)*
             parts: BTreeMap<ActorId, Part>,
         }
@@ -133,10 +126,7 @@ impl<'de> Deserialize<'de> for ItemState {
             ($($(#[$doc:meta])* $name:ident: $type:ty => $field:ident $(| $flag:ident)?,)*) => {
                 Self {
                     id: read.id,
-                    $($name: {
-                        let stamp = read.$name.stamp.or(read.t).ok_or_else(|| de::Error::missing_field("t"))?;
-                        Register { value: read.$name.value, stamp }
-                    },)*
+                    $($name: Register { value: read.$name.value, stamp: read.$name.stamp.unwrap_or(read.t) },)*
                     parts: read.parts,
                 }
             };

@@ -33,14 +33,11 @@ pub const MISSING: &str = "waiting:missing";
 /// The tally of orders that lack only their release. Its parts are their [`release_keys`].
 pub const COMPLETE: &str = "waiting:complete";
 
-const VERSION: u8 = 3;
-
 /// The contribution of an order.
+///
+/// It is stored, so a change of its rules needs `order/tables/10_relist.sql` as a new migration.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// The version of the rules that made it. A new one needs a step of the tables that empties the lists.
-    #[serde(default, rename = "v")]
-    version: u8,
     pub number: OrderNumber,
     /// The time of its sale, in Unix milliseconds.
     pub created_ms: u64,
@@ -100,7 +97,6 @@ impl Entry {
         let amounts = order.payable_amounts();
         let taxes = (is_sale && order.is_delivery()).then(|| order.taxes()).filter(|taxes| taxes.exemption.is_none());
         Self {
-            version: VERSION,
             number: order.number,
             created_ms: order.created_ms,
             kind: kind_bit(HandoverFilter::from_order(order), PaymentFilter::from_order(order)),
@@ -121,11 +117,6 @@ impl Entry {
             complete: release_keys(order),
             customer: order.customer_id().filter(|_| !is_erased),
         }
-    }
-
-    /// Whether earlier rules made it.
-    pub const fn is_outdated(&self) -> bool {
-        self.version < VERSION
     }
 
     /// Its places in all lists.

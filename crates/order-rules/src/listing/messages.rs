@@ -24,7 +24,7 @@ pub struct Response<T> {
     pub value: T,
     /// Entries that the result is sure to include; `None` with shared tables, which have all.
     pub held: Option<Held>,
-    /// Whether all orders of an earlier version are in the lists by now.
+    /// Whether all orders are in the lists, which a migration may have emptied.
     pub is_complete: bool,
 }
 

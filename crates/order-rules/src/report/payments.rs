@@ -22,7 +22,6 @@ pub struct ListedPayment {
     pub reference: Option<ProviderId>,
     pub is_test: bool,
     /// Whether the order is for a gift card, so that its money is in no takings.
-    #[serde(default)]
     pub is_for_gift_card: bool,
 }
 

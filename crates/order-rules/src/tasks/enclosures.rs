@@ -71,22 +71,12 @@ fn without_mail<'a>(order: &'a Order, due: &[Mail]) -> Vec<&'a Document> {
 }
 
 fn carries(order: &Order, mail: Mail, document: &Document) -> bool {
-    // Format 2 has no such event: there the kind of a mail decided.
-    let is_implied = match mail {
-        Mail::Ready | Mail::Sent => document.is_invoice(),
-        Mail::Cancelled | Mail::Refunded(_) => !document.is_invoice(),
-        _ => false,
-    };
     // An earlier event is about a void document at the same position.
     let mut later = order.events.iter().skip_while(
         |event| !matches!(&event.kind, EventKind::Issued(issued) if std::ptr::eq(&raw const **issued, document)),
     );
     later.any(|event| event.kind == EventKind::Enclosed(mail, document.index))
-        || is_implied && is_format_2(document) && order.mail_outcome(mail).is_some()
-}
-
-const fn is_format_2(document: &Document) -> bool {
-    document.day.is_none()
+        || order.has_mailed_plain_document(mail, document)
 }
 
 /// The mails that are due only for their documents. `others` are the order's other mails.
@@ -95,8 +85,8 @@ pub(super) fn document_mails(order: &Order, others: &[Mail]) -> Vec<Mail> {
     own.retain(|mail| !enclosed(order, *mail).is_empty());
     let all = [others, &own].concat();
     if !all.iter().any(|mail| is_carrier(*mail) && order.mail_outcome(*mail).is_none()) {
-        // A document of format 2 is no news.
-        let needs_mail = |document: &&Document| !is_format_2(document) && !is_carrier_ahead(order, document);
+        // A plain document is no news to the customer.
+        let needs_mail = |document: &&Document| !document.is_plain() && !is_carrier_ahead(order, document);
         own.extend(without_mail(order, &all).into_iter().find(needs_mail).map(own_mail));
     }
     own

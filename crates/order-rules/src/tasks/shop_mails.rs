@@ -52,7 +52,7 @@ fn has_happened(order: &Order, mail: ShopMail) -> bool {
                 && order.advances.iter().all(|step| step.to != Fulfilment::Packed)
         }
         ShopMail::Cancelled(remaining) => open_copies(order) <= remaining,
-        ShopMail::Withdrawn(before) => withdrawal(order, before).is_some_and(|(_, one)| one.letter_day().is_none()),
+        ShopMail::Withdrawn(before) => withdrawal(order, before).is_some_and(|(_, one)| one.letter_day.is_none()),
     }
 }
 

@@ -109,7 +109,7 @@ fn a_requested_mail_to_the_shop_waits_for_its_cause() {
 #[test]
 fn a_sale_at_the_counter_has_no_payment_document_or_mail() {
     let mut order = Order { terms: None, buyer: Buyer::counter(), ..shipped() };
-    for event in [EventKind::Booked(ONE_CENT), EventKind::Paid(3000), EventKind::ShopMailRequested(ShopMail::Placed)] {
+    for event in [EventKind::Booked(ONE_CENT), EventKind::ShopMailRequested(ShopMail::Placed)] {
         assert!(!record(&mut order, event));
     }
     assert!(!withdraw(&mut order));

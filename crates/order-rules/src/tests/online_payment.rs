@@ -85,7 +85,7 @@ fn only_the_provider_ends_the_wait() {
     let mut order = opened(false);
     assert_eq!([0, PAYMENT_WINDOW_MS].map(|now_ms| payment_url(&order, now_ms)), [Some("page"), None]);
     assert_eq!((is_awaited(&order), lapse_ms(&order)), (true, None));
-    assert!(!book(&mut order, Direction::Payment, Method::Cash) && !record(&mut order, EventKind::Paid(3400)));
+    assert!(!book(&mut order, Direction::Payment, Method::Cash));
     add(&mut order, PaymentEvent::Ended(Some(id("cs")), Ending::Lapse));
     assert!(is_open(&order, Task::Lapse) && !is_open(&order, Task::Collect));
     cancel(&mut order);

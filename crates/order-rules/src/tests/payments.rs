@@ -158,7 +158,7 @@ fn documents_of_format_2_cause_no_new_mail() {
     assert!(issue(&mut order, "A") && record(&mut order, one_back(0, true)) && issue(&mut order, "A"));
     for event in &mut order.events {
         if let EventKind::Issued(document) = &mut event.kind {
-            document.day = None;
+            document.content = None;
         }
     }
     for mail in [Mail::Received, Mail::Sent] {

@@ -90,7 +90,7 @@ fn returned_and_cancelled_copies_are_not_withdrawn() {
 #[test]
 fn a_stored_withdrawal_without_copies_is_from_whole_lines() {
     let mut order = order("delivery", "shipped", 0);
-    let kind = EventKind::Withdrawn(Withdrawal::Lines(vec![BOOK]));
+    let kind = serde_json::from_value(serde_json::json!({"withdrawn": [BOOK]})).expect("an event");
     order.events.push(Event { at_ms: 0, clock_ms: None, kind, by: OperatorName::default() });
     assert_eq!((order.withdrawn_units(BOOK), withdrawable(&order, BOOK), receipts(&order)), (3, 0, vec![3]));
 }
@@ -117,27 +117,28 @@ fn each_cancellation_of_copies_gets_one_mail() {
     }
 }
 
+const ONLINE: Withdrawal = Withdrawal { lines: Vec::new(), letter_day: None };
+
 #[test]
 fn the_period_ends_on_a_working_day_in_the_shops_zone() {
     let berlin: Zone = "Europe/Berlin".parse().expect("a zone");
     // The first moment of a Saturday in Berlin, and still Friday in UTC.
     let handover_ms = berlin.start_ms(day("2027-01-02"));
     let collected = order("collection", "shipped", handover_ms);
-    let online = Withdrawal::Lines(vec![BOOK]);
     let end_ms = berlin.end_ms(day("2027-01-18"));
-    assert_eq!(lateness(&collected, end_ms - 1, &online, &berlin, 14), None);
-    assert_eq!(lateness(&collected, end_ms, &online, &berlin, 14), Some(Lateness::AfterLastDay(day("2027-01-18"))));
-    assert_eq!(lateness(&collected, end_ms, &online, &Zone::UTC, 14), Some(Lateness::AfterLastDay(day("2027-01-15"))));
+    assert_eq!(lateness(&collected, end_ms - 1, &ONLINE, &berlin, 14), None);
+    assert_eq!(lateness(&collected, end_ms, &ONLINE, &berlin, 14), Some(Lateness::AfterLastDay(day("2027-01-18"))));
+    assert_eq!(lateness(&collected, end_ms, &ONLINE, &Zone::UTC, 14), Some(Lateness::AfterLastDay(day("2027-01-15"))));
 
-    let letter = Withdrawal::Copies { lines: Vec::new(), letter_day: Some(day("2027-01-18")) };
+    let letter = Withdrawal { lines: Vec::new(), letter_day: Some(day("2027-01-18")) };
     assert_eq!(lateness(&collected, end_ms * 2, &letter, &berlin, 14), None, "the day of sending counts");
-    assert_eq!(lateness(&order("collection", "packed", handover_ms), end_ms * 2, &online, &berlin, 14), None);
+    assert_eq!(lateness(&order("collection", "packed", handover_ms), end_ms * 2, &ONLINE, &berlin, 14), None);
 }
 
 #[test]
 fn a_withdrawal_from_a_parcel_names_the_arrival_that_makes_it_in_time() {
     let sent = order("delivery", "shipped", Zone::UTC.start_ms(day("2027-01-04")));
-    let on = |text| lateness(&sent, Zone::UTC.start_ms(day(text)), &Withdrawal::Lines(vec![BOOK]), &Zone::UTC, 14);
+    let on = |text| lateness(&sent, Zone::UTC.start_ms(day(text)), &ONLINE, &Zone::UTC, 14);
     assert_eq!(on("2027-01-18"), None);
     assert_eq!(on("2027-01-19"), Some(Lateness::UnlessArrivedFrom(day("2027-01-05"))));
     assert_eq!(on("2027-01-25"), Some(Lateness::UnlessArrivedFrom(day("2027-01-09"))), "Saturday's ends on Monday");

@@ -222,7 +222,7 @@ mod tests {
         assert_eq!(parameters, expected);
     }
 
-    // A new form of a key would let frontends of two releases pay or refund twice.
+    // A new form of a key would let a repeated call pay or refund twice.
     #[test]
     fn idempotency_keys_keep_their_form() {
         let key = |request: Result<Request, Failure>| request.expect("a request").idempotency_key;

@@ -126,9 +126,8 @@ impl SessionObject {
         if let Some(shop_id) = self.metadata.as_ref().and_then(|metadata| metadata.bookend_shop.as_deref()) {
             return shop_id == query.shop_id;
         }
-        let parse = |url: &str| Url::parse(url).ok().map(String::from);
-        let urls = self.success_url.as_deref().and_then(parse).zip(parse(query.url_prefix));
-        self.payment_link.is_none() && urls.is_some_and(|(url, prefix)| url.starts_with(&prefix))
+        self.payment_link.is_none()
+            && self.success_url.as_deref().is_some_and(|url| super::old_formats::returns_to_shop(url, query))
     }
 
     fn into_paid(self) -> Result<Option<PaidSession>, Failure> {
@@ -302,7 +301,7 @@ mod tests {
         let host = "xn--bcher-kva.example";
         let data = [
             paid("former address", Some("ours"), "old.example"),
-            paid("earlier release", None, host),
+            paid("no shop", None, host),
             paid("other shop", Some("theirs"), host),
             with(paid("other program", None, "other.example"), "payment_status", "no_payment_required"),
             with(paid("payment link", None, host), "payment_link", "plink_1"),
@@ -311,7 +310,7 @@ mod tests {
         let query = PaymentQuery { shop_id: "ours", url_prefix: "https://bücher.example/orders/", since_ms: 0 };
         let page = response(&json!({"data": data, "has_more": false})).paid_sessions(query).expect("a page");
         let names: Vec<String> = page.items.into_iter().filter_map(|session| session.name).collect();
-        assert_eq!(names, ["former address", "earlier release"]);
+        assert_eq!(names, ["former address", "no shop"]);
     }
 
     #[test]

@@ -86,7 +86,7 @@ impl HistoryRow {
             BalanceChange::Reveal => words.code_shown(),
             BalanceChange::Return { .. } => words.refunded(),
             BalanceChange::Refuse { .. } => unreachable!("a refusal is no movement"),
-            BalanceChange::Block | BalanceChange::BlockFor(_) => words.blocked(),
+            BalanceChange::BlockFor(_) => words.blocked(),
             BalanceChange::Unblock => words.unblocked(),
         };
         let order = match (entry.change, entry.change.purpose()) {
@@ -193,7 +193,7 @@ impl<'a> CardView<'a> {
     fn notice(&self) -> Option<String> {
         let words = self.desk.texts.desk_gift_cards();
         let money = |cents| self.desk.money(cents);
-        let is_blocked = self.history.balance.is_blocked;
+        let is_blocked = self.history.balance.is_blocked();
         let Some(done) = self.query.done else {
             return self.issued_code().map(|_| words.was_issued(money(self.card.cents)));
         };
@@ -244,7 +244,7 @@ impl<'a> CardView<'a> {
             key: Uuid::new_v4(),
             amount: String::new(),
             is_spendable,
-            is_blocked: balance.is_blocked,
+            is_blocked: balance.is_blocked(),
             warning: is_unpaid.then(|| texts.desk_gift_cards().unpaid_hint()),
             reasons: BlockReason::BY_HAND
                 .map(|one| Choice::new(one.as_str(), wording::block_reason(texts, one)))

@@ -91,10 +91,7 @@ impl FormRefusal {
             CounterError::Refused(BalanceRefusal::Expired) => words.has_expired().into(),
             CounterError::Refused(BalanceRefusal::Short(cents)) => words.short(desk.money(cents)),
             CounterError::Refused(
-                BalanceRefusal::Returned
-                | BalanceRefusal::OtherAmount
-                | BalanceRefusal::TooSoon(_)
-                | BalanceRefusal::RefusedBefore,
+                BalanceRefusal::Returned | BalanceRefusal::OtherAmount | BalanceRefusal::RefusedBefore,
             ) => words.old_form().into(),
             CounterError::Refused(BalanceRefusal::Overdrawn | BalanceRefusal::UsedUp) => words.is_overdrawn().into(),
         };

@@ -80,7 +80,7 @@ pub(super) fn describe<'a>(
     let lines = withdrawal.lines(order);
     let books: Vec<String> =
         lines.iter().map(|line| format!("{} × {}", line.quantity.units(), title(line.item))).collect();
-    match withdrawal.letter_day() {
+    match withdrawal.letter_day {
         Some(day) => texts.desk_withdrawals().by_letter(texts.day(day), books.join(", ")),
         None => texts.desk_withdrawals().by_customer(books.join(", ")),
     }

@@ -55,14 +55,6 @@ fn dates_stars_and_addresses_stay_as_typed() {
     assert_eq!(html("Instagram: @_buchladen_"), "<p>Instagram: @_buchladen_</p>");
 }
 
-#[test]
-fn an_earlier_about_text_looks_as_it_did() {
-    assert_eq!(from_plain("#Story\nFounded in 1921.\nStill here."), "# Story\n\nFounded in 1921.\nStill here.");
-    let plain = "1921. A *good* year\n- or so\n===\n\n[a](/b) &amp; <i>";
-    let expected = "<p>1921. A *good* year<br>- or so<br>===</p><p>[a](/b) &amp;amp; &lt;i&gt;</p>";
-    assert_eq!(html(&from_plain(plain)), expected);
-}
-
 /// Reads HTML as strictly as this module writes it, and panics at anything else.
 fn assert_harmless(html: &str) {
     let mut open = Vec::new();
@@ -119,6 +111,5 @@ proptest! {
     fn no_text_becomes_markup_a_script_or_a_link_of_another_scheme(text in hostile_text()) {
         assert_harmless(&to_html(&text));
         assert_harmless(&with_links(&text));
-        assert_harmless(&to_html(&from_plain(&text)));
     }
 }

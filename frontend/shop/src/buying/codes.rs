@@ -3,6 +3,7 @@
 use crate::common::currency::Currency;
 use crate::common::internal_setting::save_internal_setting;
 use crate::gift_cards::GiftCards;
+use crate::old_formats;
 use domain::balance::BalanceId;
 use domain::calendar::Date;
 use domain::discount::{CodeName, DiscountName};
@@ -134,7 +135,7 @@ impl Codes {
     }
 
     fn balance_of(&self, code: &DiscountCode) -> BalanceId {
-        code.balance.unwrap_or_else(|| self.cards.keys.discount_id(&code.name))
+        code.balance.unwrap_or_else(|| old_formats::code_balance(&self.cards.keys, &code.name))
     }
 
     /// Returns the balance of a code that is added. One that is brought back has the uses that it had when it was `deleted`.
@@ -199,9 +200,7 @@ impl Codes {
             match stored {
                 // Unlike a put, this does not bring back a code whose deletion an outdated replica has missed.
                 Some(stored) if stored.name == code.name => {
-                    codes.update(&CODE, stored.name.as_str(), |old| {
-                        old.0 = DiscountCode { balance: stored.balance, ..code }
-                    });
+                    codes.update(&CODE, stored.name.as_str(), |old| old.0 = code);
                 }
                 Some(renamed) => {
                     let code = DiscountCode { balance: Some(self.balance_of(&renamed)), ..code };
@@ -235,7 +234,7 @@ impl Codes {
 }
 
 /// A code with a field for each part that staff have edited, so that edits of different parts stay when replicas merge. These fields
-/// override the one with the whole code, which is all that release 0.6 reads.
+/// override the one with the whole code, which is written only once.
 struct StoredCode(DiscountCode);
 
 impl Record for StoredCode {
@@ -249,8 +248,8 @@ impl Record for StoredCode {
 
     fn to_fields(&self) -> Fields {
         let DiscountCode { name: _, benefit, scope, minimum, days, max_uses, balance: _ } = &self.0;
-        let names = [WHOLE, "benefit", "scope", "minimum", "days", "max_uses"];
-        let values = [json!(self.0), json!(benefit), json!(scope), json!(minimum), json!(days), json!(max_uses)];
+        let names = ["benefit", "scope", "minimum", "days", "max_uses"];
+        let values = [json!(benefit), json!(scope), json!(minimum), json!(days), json!(max_uses)];
         names.into_iter().zip(values).map(|(name, value)| (name.into(), value.to_string())).collect()
     }
 }

@@ -4,7 +4,6 @@
 //! sent again. Both steps need the shop's secret, so the journals alone reveal no code. These derivations must never change.
 
 use domain::balance::{BalanceId, DrawId};
-use domain::discount::CodeName;
 use domain::gift_card::{CardCode, CardKey};
 use domain::{IdempotencyKey, OperatorName, OrderId};
 use uuid::Uuid;
@@ -23,12 +22,11 @@ impl CodeKeys {
     }
 
     pub fn card_id(&self, code: &CardCode) -> BalanceId {
-        BalanceId(Uuid::from_u128(self.hash(&["card", &code.canonical()])))
+        self.balance_id("card", &code.canonical())
     }
 
-    /// The balance that counts the uses of a discount code from release 0.6.
-    pub fn discount_id(&self, name: &CodeName) -> BalanceId {
-        BalanceId(Uuid::from_u128(self.hash(&["discount", name.as_str()])))
+    pub(crate) fn balance_id(&self, kind: &str, code: &str) -> BalanceId {
+        BalanceId(Uuid::from_u128(self.hash(&[kind, code])))
     }
 
     pub fn order_code(&self, order: OrderId, key: CardKey) -> CardCode {

@@ -81,7 +81,8 @@ impl OrderBalances {
             BalanceStep::Take(draw) => take_event(draw, self.cards.change(&take_request(order, draw)).await?.err()),
             BalanceStep::Return(key, total) => {
                 let change = self.cards.change(&return_request(order, key, total)).await??;
-                if change.balance.is_blocked && order.draw_totals(key).kept() > 0 && self.is_lost(key.balance).await? {
+                if change.balance.is_blocked() && order.draw_totals(key).kept() > 0 && self.is_lost(key.balance).await?
+                {
                     let warning = BalanceEvent::ReturnedToBlocked(key).into();
                     self.orders.add_event(order, warning, OperatorName::default()).await?;
                 }

@@ -78,7 +78,7 @@ impl OrderService {
             let mut issuer = self.reader.by_number(number).await?;
             // Its scheduled review finds what can't be read now.
             drop(self.online_payments.review(&mut issuer).await);
-            // The issuer warns this order too, unless release 0.6 has blocked its card.
+            // The issuer warns the orders of its card too, but the caller needs this order with its warning now.
             if let Some(round) = blocked_round(&self.balances.follow(issuer).await) {
                 let warning = BalanceEvent::CardUnpaid(id, round).into();
                 order = self.orders.add_event(&order, warning, OperatorName::default()).await?;

@@ -12,7 +12,7 @@ use domain::order::Order;
 use domain::{OrderId, OrderNumber};
 use session::rate_limiter::GuessLimiter;
 use std::time::Duration;
-use store::{Edit, Kind, Store, StoreError, Table};
+use store::{Kind, Store, StoreError, Table};
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
@@ -73,10 +73,8 @@ impl Lookups {
     /// another address creates no second entry. Returns whether the order can certainly be found. The order is valid without
     /// it, so there is only one try.
     pub(crate) async fn keep(&self, order: &Order, email: &Email) -> bool {
-        let keep = |edit: &mut Edit| {
-            edit.put_all(&ORDER, &self.names(order.number, email).map(|name| (name, order.id)).into());
-        };
-        self.table(order.number).change(keep).await.is_ok()
+        let record = [(self.name(order.number, &comparison_form(email)), order.id)].into();
+        self.table(order.number).change(|edit| edit.put_all(&ORDER, &record)).await.is_ok()
     }
 
     /// Whether [`keep`](Self::keep) has stored this address for the order; `None` without a quorum.
@@ -85,7 +83,8 @@ impl Lookups {
             return Some(false);
         }
         let table = self.table(number).certain().await.ok()?;
-        let id = self.names(number, email).iter().find_map(|name| table.get(&ORDER, name));
+        let addresses = [comparison_form(email), crate::old_formats::lookup_address(email)];
+        let id = addresses.iter().find_map(|address| table.get(&ORDER, &self.name(number, address)));
         Some(id == Some(order.id))
     }
 
@@ -101,11 +100,8 @@ impl Lookups {
         self.store.table("lookup", self.hash(&number.to_string())).with_quorum()
     }
 
-    /// Returns the names of an order's record: for the address in its comparison form, and for the form that the first release
-    /// writes and reads. They are the same for most addresses.
-    fn names(&self, number: OrderNumber, email: &Email) -> [String; 2] {
-        let as_before = email.as_str().to_lowercase();
-        [comparison_form(email), as_before].map(|address| self.hash(&format!("{number}/{address}")))
+    fn name(&self, number: OrderNumber, address: &str) -> String {
+        self.hash(&format!("{number}/{address}"))
     }
 
     fn hash(&self, text: &str) -> String {

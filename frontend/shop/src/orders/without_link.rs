@@ -141,7 +141,7 @@ impl OrderService {
     }
 }
 
-/// Whether a visitor has typed a stored address. The checkout drops invisible characters, and earlier releases kept them.
+/// Whether a visitor has typed a stored address. Invisible characters count in neither of the two.
 fn is_meant(stored: &Email, typed: &Email) -> bool {
     let visible = |address: &Email| email::parse(address.as_str()).unwrap_or_else(|| address.clone());
     is_same_address(&visible(stored), &visible(typed))

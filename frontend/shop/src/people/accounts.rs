@@ -25,7 +25,7 @@ use domain::{Problem, ProblemKind};
 use moka::sync::Cache;
 use password::{Busy, Passwords, StoredPassword};
 use record::Record;
-use serve::{ClassicRefusal, clock, task};
+use serve::{ClassicRefusal, clock};
 use session::Member;
 use session::rate_limiter::{Address, GuessLimiter, RateLimited};
 use settings::SettingsStore;
@@ -157,19 +157,13 @@ pub struct Accounts {
 }
 
 impl Accounts {
-    /// Creates the accounts of the cluster with this token. Starts a task that adds the references which
-    /// accounts of the first release lack.
-    ///
-    /// # Panics
-    /// Outside a tokio runtime.
+    /// Creates the accounts of the cluster with this token.
     pub(crate) fn new(store: &Store, settings: &Arc<SettingsStore>, token: &str) -> Self {
         let key = |context| blake3::derive_key(context, token.as_bytes());
-        let directory = Directory::new(store.clone(), key("bookend frontend account name v1"));
-        task::spawn(directory.clone().add_references());
         Self {
             store: store.clone(),
             settings: Arc::clone(settings),
-            directory,
+            directory: Directory::new(store.clone(), key("bookend frontend account name v1")),
             fingerprint_key: key("bookend frontend account fingerprint v1"),
             passwords: Passwords::default(),
             reset_key: key("bookend frontend password reset v1"),
@@ -198,7 +192,7 @@ impl Accounts {
     /// # Errors
     /// [`AccountError`]. Neither the error nor the response time reveals whether the address has an account.
     pub async fn sign_in(&self, given: Credentials, from: Address) -> Result<Member, AccountError> {
-        // A new account loses the invisible characters of its address. Older ones may have them.
+        // The address is looked up as typed, and then without the invisible characters that a sign-up drops.
         let visible = email::parse(given.email.as_str()).filter(|visible| *visible != given.email);
         let guessed = self.directory.common_name(visible.as_ref().unwrap_or(&given.email));
         self.guesses.take(&guessed, from, clock::steady_ms())?;
@@ -221,6 +215,11 @@ impl Accounts {
     /// Returns the member with this address, for an administrator who acts on their request.
     pub async fn find_member(&self, email: &Email) -> Result<Option<Member>, AccountError> {
         Ok(self.directory.find(email).await?.map(|(name, account)| self.member(name, &account)))
+    }
+
+    /// Makes sure that the account with exactly this address is found under every spelling.
+    pub(crate) async fn add_reference(&self, email: &Email) -> Result<(), AccountError> {
+        self.directory.add_reference(email).await
     }
 
     /// Returns the member as a visitor.

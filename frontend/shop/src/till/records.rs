@@ -385,9 +385,7 @@ impl Records {
 }
 
 fn batch_texts(table: &Contents, name: &str) -> BTreeSet<String> {
-    // Releases up to 0.6 stored a set without a name in each shard, and the batch's name among its texts.
-    let unnamed = table.by_shard().map(|shard| shard.set("")).filter(|texts| texts.contains(name));
-    unnamed.flatten().filter(|text| text != name).chain(table.set(name)).collect()
+    &table.set(name) | &crate::old_formats::till_batch(table, name)
 }
 
 #[cfg(test)]
@@ -431,12 +429,5 @@ mod tests {
         assert_eq!(state.questions.keys().collect::<Vec<_>>(), ["new"]);
         assert_eq!(state.layouts(), [&layout("Bon", 3), &layout("Receipt", 2)]);
         assert!(state.last_import.is_some());
-    }
-
-    #[test]
-    fn the_batch_of_an_earlier_release_is_read() {
-        let mut table = Contents::default();
-        table.edit_as(1, |edit| edit.put_set("", &["17".into(), "ticket".into()].into())).expect("room");
-        assert_eq!([batch_texts(&table, "17"), batch_texts(&table, "18")], [["ticket".into()].into(), BTreeSet::new()]);
     }
 }

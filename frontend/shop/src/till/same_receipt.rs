@@ -51,10 +51,10 @@ impl Stamp {
     }
 
     fn fits(self, line: &TillLine, zone: &Zone) -> bool {
-        // A line whose total can't be divided evenly has a second order. Release 0.6 rounded its price instead.
+        // A line whose total can't be divided evenly has a second order.
         let has_copies = self.copies == line.copies || line.rest_cents > 0 && self.copies + 1 == line.copies;
-        let prices = line.price.cents()..=line.price.cents() + line.rest_cents;
-        self.has_time_of(line, zone) && has_copies && prices.contains(&self.price.cents())
+        let has_price = self.price == line.price || crate::old_formats::is_rounded_till_price(self.price, line);
+        self.has_time_of(line, zone) && has_copies && has_price
     }
 }
 

@@ -72,7 +72,7 @@ impl World {
             Content::Elements { .. } => false,
         };
         for held in self.objects.lock().values_mut() {
-            held.retain(|key, object| key.kind() != "account" || has_password(object));
+            held.retain(|key, object| key.kind() != "upkeep" && (key.kind() != "account" || has_password(object)));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The tests of lists, counts, sums, searches and changes.
 
-use super::{CATALOG, Opened, day, open, sale};
+use super::{CATALOG, Opened, day, open, payment, sale};
 use domain::calendar::Zone;
 use domain::customer::{CustomerId, SealedCustomer};
 use domain::customer_edit::{CustomerEdit, CustomerPart};
@@ -114,7 +114,7 @@ async fn lists_counts_and_sums_follow_the_orders(engine: Engine) {
     tier.place(2, &[Packed]).await;
     tier.place(3, &[Packed, Shipped]).await;
     tier.place(4, &[Cancelled]).await;
-    tier.record(order_id(5), EventKind::Paid(1000)).await;
+    tier.record(order_id(5), payment(1000)).await;
 
     let period = |first, last| Period { first: day(first), last: day(last), zone: Zone::UTC };
     let (all, to_pack) = (OrderFilter::default(), OrderFilter::from(Tab::ToPack));
@@ -170,7 +170,7 @@ async fn a_search_follows_edits_and_erasures(engine: Engine) {
     assert_eq!(tier.found("koeln bird").await, [2]);
     assert_eq!(tier.found("winter").await, [3, 1]);
     assert_eq!(tier.found("#C0").await, [2]);
-    tier.record(order_id(1), EventKind::Paid(1000)).await;
+    tier.record(order_id(1), payment(1000)).await;
     tier.keep(11, "Ada Müller").await;
     tier.issue(order_id(1), Some(customer_id(11))).await;
     assert_eq!(tier.found("a-000001").await, [1]);
@@ -219,7 +219,7 @@ async fn changes_are_read_in_parts_without_a_gap(engine: Engine) {
         tier.place(number, &[]).await;
     }
     assert_eq!(next().await, (vec![1, 2], true));
-    tier.record(order_id(1), EventKind::Paid(1000)).await;
+    tier.record(order_id(1), payment(1000)).await;
     tier.place(1, &[Fulfilment::Packed]).await;
     assert_eq!(next().await, (vec![3, 1], false));
     assert_eq!(next().await, (vec![], false));

@@ -109,9 +109,8 @@ impl Fold {
     fn compare_order(&mut self, listed: &ListedOrder) {
         let ListedOrder { stored, number, .. } = listed;
         let id = stored.order.id;
-        // Version 0.7.0 and earlier stored an order without its other sales.
-        if let Some(folded) = self.ledger.orders.get_mut(&id).filter(|_| stored.order.other_sales.is_empty()) {
-            folded.order.other_sales.clear();
+        if let Some(folded) = self.ledger.orders.get_mut(&id) {
+            super::old_formats::reduce_to_stored(&mut folded.order, &stored.order);
         }
         let folded = self.ledger.orders.get(&id);
         if folded != Some(stored) {

@@ -126,8 +126,7 @@ pub(crate) fn report(from: &dyn Data, period: &Period, now_ms: u64) -> sql::Resu
             before = Some(ListPosition::from_order(&stored.order));
         }
     }
-    // A document has the day of the time zone that the shop had then. Data of format 3 may have it under a future day, from a clock
-    // that was ahead.
+    // A document has the day of the time zone that the shop had then. It may also be under a future day, if the clock was ahead.
     let parameters = (
         utc_day(times.start).saturating_sub(2),
         utc_day(times.end) + 2,

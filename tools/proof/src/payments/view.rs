@@ -135,7 +135,6 @@ fn terms(sale: Sale) -> Terms {
         follow_up: FollowUp::default(),
         delivery: money(DELIVERY_CENTS),
         tariff: None,
-        vat: None,
         language: String::new(),
         books: Vec::new(),
         no_mail: false,

@@ -4,10 +4,6 @@
 //! named after the address's [comparison form](super::spelling) has the account itself, or a *reference* to it: a record with
 //! the account's id and address, but without a password. So an account is found under every spelling, and an address has one
 //! account.
-//!
-//! Frontends of the first release name tables after the typed address, and treat a reference as an account without a password.
-//! They can run beside newer ones: no address gets two accounts, and no member is locked out. The accounts that they create
-//! have no references; [`Directory::add_references`] adds them.
 
 use super::record::{self, RECORD, Record};
 use super::spelling::comparison_form;
@@ -15,28 +11,19 @@ use super::{AccountError, LOOK_PAUSE};
 use crate::common::claim;
 use domain::account::Email;
 use serve::clock;
-use std::time::Duration;
-use store::{Contents, Kind, ObjectsError, Store, StoreError, Table};
+use store::{Contents, ObjectsError, Store, StoreError, Table};
 use uuid::Uuid;
 use wire::cart::Key;
 
 /// Maximum reads of a table while other visitors sign up with the same address.
 const MAX_LOOKS: usize = 20;
-/// The pause before the list of accounts is requested again after a failure.
-const RETRY_PAUSE: Duration = Duration::from_secs(5);
-/// The pause before the second search for accounts without references. By then a rolling update is over, and no older frontend
-/// creates more of them.
-const UPDATE_TIME: Duration = Duration::from_hours(1);
-/// Records that all references exist.
-const DONE: Kind<()> = Kind::flag("done");
 /// The group of the tables of accounts.
 const GROUP: &str = "account";
 
 /// The name of an account's table.
 pub(super) type Name = [u8; 32];
 
-/// Finds accounts by e-mail address. Clones share everything.
-#[derive(Clone)]
+/// Finds accounts by e-mail address.
 pub(super) struct Directory {
     store: Store,
     names: [u8; 32],
@@ -62,7 +49,7 @@ impl Directory {
     }
 
     /// Returns the account of an address and the name of its table. An account that was created with exactly this spelling
-    /// comes first, because the first release allowed an account for each spelling.
+    /// comes first, because an account without its reference does not keep others from taking another spelling.
     pub(super) async fn find(&self, email: &Email) -> Result<Option<(Name, Record)>, AccountError> {
         let (typed, common) = (self.name_as_typed(email), self.common_name(email));
         let mut locations = self.locations(typed).await?;
@@ -117,7 +104,7 @@ impl Directory {
     ///
     /// # Errors
     /// [`AccountError::Taken`] if another account is found under them.
-    pub(super) async fn refer_to(&self, account: &Record) -> Result<(), AccountError> {
+    async fn refer_to(&self, account: &Record) -> Result<(), AccountError> {
         let common = self.common_name(&account.email);
         if common == self.name_as_typed(&account.email) {
             return Ok(());
@@ -187,58 +174,14 @@ impl Directory {
         self.store.table(GROUP, blake3::Hash::from_bytes(name)).with_quorum()
     }
 
-    /// Adds the references that accounts of the first release lack. Ends when all exist, and records that in the cart tier.
-    pub(super) async fn add_references(self) {
-        let done = self.store.table("upkeep", "account-references").with_quorum();
-        for pause in [Duration::ZERO, UPDATE_TIME] {
-            tokio::time::sleep(pause).await;
-            let mut after = None;
-            loop {
-                match self.add_references_after(&done, after.as_ref()).await {
-                    Ok(None) => break,
-                    Ok(next) => after = next,
-                    Err(AccountError::Objects(ObjectsError::None)) => return,
-                    Err(error) => {
-                        tracing::debug!(%error, "accounts can't be listed now; trying again");
-                        tokio::time::sleep(RETRY_PAUSE).await;
-                    }
-                }
-            }
+    /// Adds the reference of the account with exactly this address, and takes it back if the member has deleted the account meanwhile.
+    pub(super) async fn add_reference(&self, email: &Email) -> Result<(), AccountError> {
+        let home = self.name_as_typed(email);
+        let Some(account) = self.account_at(home).await? else { return Ok(()) };
+        let result = self.refer_to(&account).await;
+        if self.account_at(home).await?.is_none_or(|current| current.id != account.id) {
+            return self.withdraw(self.common_name(email), account.id).await;
         }
-        if let Err(error) = done.put(&DONE, "", &()).await {
-            tracing::debug!(%error, "the search for accounts without references could not be marked as done");
-        }
-    }
-
-    /// Adds the references of one page of accounts. Returns the key after which the next page begins; `None` if nothing is
-    /// left.
-    async fn add_references_after(&self, done: &Table, after: Option<&Key>) -> Result<Option<Key>, AccountError> {
-        if done.certain().await?.exists() {
-            return Ok(None);
-        }
-        let (names, next) = self.names(after).await?;
-        for name in names {
-            let Some(account) = self.account_at(name).await? else { continue };
-            self.add_reference(name, &account).await?;
-        }
-        Ok(next)
-    }
-
-    /// Adds the reference of the account under this name, and takes it back if the member has deleted the account meanwhile.
-    async fn add_reference(&self, at: Name, account: &Record) -> Result<(), AccountError> {
-        let common = self.common_name(&account.email);
-        if common == at {
-            return Ok(());
-        }
-        let result = self.refer_to(account).await;
-        let current = self.account_at(at).await?;
-        if current.is_none_or(|current| current.id != account.id) {
-            return self.withdraw(common, account.id).await;
-        }
-        match result {
-            // The first release created an account for each spelling. Both stay as they are.
-            Ok(()) | Err(AccountError::Taken) => Ok(()),
-            Err(error) => Err(error),
-        }
+        result
     }
 }

@@ -4,7 +4,8 @@
 //! The work runs on blocking threads, with a limit on concurrent hashes. Further callers wait, and get [`Busy`] after a
 //! timeout.
 
-use super::spelling::{forms, normalised};
+use super::spelling::normalised;
+use crate::old_formats::{AnyPassword, password_forms};
 use argon2::password_hash::Error;
 use argon2::{Argon2, PasswordHash, PasswordHasher as _, PasswordVerifier as _};
 use domain::account::Password;
@@ -28,19 +29,15 @@ const DUMMY_HASH: &str =
 pub(super) struct Busy;
 
 #[derive(Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(from = "AnyPassword")]
 pub(super) struct StoredPassword {
-    /// The hash of the password as it was typed. Frontends of the first release compare with it.
+    /// The hash of the password's normalised form.
     pub(super) hash: String,
-    /// The hash of its normalised form, if that differs. It is valid only with the same salt as `hash`: the first release
-    /// replaces `hash` alone, and leaves this hash of the earlier password behind.
-    pub(super) normalised: Option<String>,
 }
 
-impl StoredPassword {
-    fn to_compare(&self) -> Result<PasswordHash, Error> {
-        let hash = PasswordHash::new(&self.hash)?;
-        let normalised = self.normalised.as_deref().and_then(|normalised| PasswordHash::new(normalised).ok());
-        Ok(normalised.filter(|normalised| normalised.salt == hash.salt).unwrap_or(hash))
+impl From<AnyPassword> for StoredPassword {
+    fn from(password: AnyPassword) -> Self {
+        Self { hash: password.into_hash() }
     }
 }
 
@@ -64,7 +61,7 @@ impl Passwords {
 
     /// Returns whether the password matches `kept`. `None` never matches, and takes the same time.
     pub(super) async fn is_right(&self, password: Password, kept: Option<StoredPassword>) -> Result<bool, Busy> {
-        let kept = kept.unwrap_or_else(|| StoredPassword { hash: DUMMY_HASH.into(), normalised: None });
+        let kept = kept.unwrap_or_else(|| StoredPassword { hash: DUMMY_HASH.into() });
         let is_right = move || is_right(&password, &kept);
         self.work(is_right).await?.map_err(|error| {
             tracing::error!(%error, "a stored password hash could not be compared");
@@ -86,17 +83,15 @@ impl Passwords {
 
 fn hash(password: &Password) -> Result<StoredPassword, Error> {
     let salt = Uuid::new_v4().into_bytes();
-    let hash =
-        |text: &str| Ok::<_, Error>(Argon2::default().hash_password_with_salt(text.as_bytes(), &salt)?.to_string());
-    let (typed, normalised) = (password.expose(), normalised(password.expose()));
-    let differs = normalised != typed;
-    Ok(StoredPassword { hash: hash(typed)?, normalised: differs.then(|| hash(&normalised)).transpose()? })
+    let hash = Argon2::default().hash_password_with_salt(normalised(password.expose()).as_bytes(), &salt)?;
+    Ok(StoredPassword { hash: hash.to_string() })
 }
 
 fn is_right(password: &Password, kept: &StoredPassword) -> Result<bool, Error> {
-    let kept = kept.to_compare()?;
-    for form in forms(password.expose()) {
-        // The parameters come from the stored hash, so that later releases can raise the cost.
+    let kept = PasswordHash::new(&kept.hash)?;
+    let normalised = normalised(password.expose());
+    for form in std::iter::once(&normalised).chain(&password_forms(password.expose(), &normalised)) {
+        // The parameters come from the stored hash, so that the cost of new hashes can be raised.
         match Argon2::default().verify_password(form.as_bytes(), &kept) {
             Ok(()) => return Ok(true),
             Err(Error::PasswordInvalid) => (),
@@ -115,17 +110,17 @@ mod tests {
         text.to_owned().try_into().expect("a password")
     }
 
-    /// Hashes a password as the first release did.
-    fn kept_before(text: &str) -> StoredPassword {
+    /// Hashes a password without normalising it.
+    fn hash_as_typed(text: &str) -> StoredPassword {
         let hash = Argon2::default().hash_password_with_salt(text.as_bytes(), b"a salt for tests").expect("hashed");
-        StoredPassword { hash: hash.to_string(), normalised: None }
+        StoredPassword { hash: hash.to_string() }
     }
 
     #[test]
     fn only_the_same_password_is_right_and_no_two_hashes_are_alike() {
         let kept = hash(&password("correct horse")).expect("hashed");
         assert!(kept.hash.starts_with("$argon2id$v=19$m=19456,t=2,p=1$") && !kept.hash.contains("horse"));
-        assert!(kept.normalised.is_none() && hash(&password("correct horse")).expect("hashed") != kept);
+        assert!(hash(&password("correct horse")).expect("hashed") != kept);
         assert_eq!(is_right(&password("correct horse"), &kept), Ok(true));
         assert_eq!(is_right(&password("Correct horse"), &kept), Ok(false));
     }
@@ -133,8 +128,8 @@ mod tests {
     #[test]
     fn stored_hashes_are_those_of_the_reference_implementation() {
         let hash = "$argon2id$v=19$m=19456,t=2,p=1$YSBzYWx0IGZvciB0ZXN0cw$fkpkEnY9vZPzLjZrdqTGDEJ9LyUQnrfIFV73nkfsI5E";
-        assert_eq!(kept_before("correct horse").hash, hash);
-        let kept = StoredPassword { hash: hash.into(), normalised: None };
+        assert_eq!(hash_as_typed("correct horse").hash, hash);
+        let kept = StoredPassword { hash: hash.into() };
         assert_eq!(is_right(&password("correct horse"), &kept), Ok(true));
     }
 
@@ -142,7 +137,7 @@ mod tests {
     fn the_dummy_hash_has_the_parameters_of_real_ones_and_never_matches() {
         let parameters = |kept: &str| PasswordHash::new(kept).expect("a hash").params.to_string();
         assert_eq!(parameters(DUMMY_HASH), parameters(&hash(&password("correct horse")).expect("hashed").hash));
-        let dummy = StoredPassword { hash: DUMMY_HASH.into(), normalised: None };
+        let dummy = StoredPassword { hash: DUMMY_HASH.into() };
         assert_eq!(is_right(&password("correct horse"), &dummy), Ok(false));
     }
 
@@ -159,18 +154,8 @@ mod tests {
             assert_eq!(is_right(&password("creme brulee"), &kept), Ok(false));
         }
         for (before, typed) in [(COMPOSED, DECOMPOSED), (DECOMPOSED, COMPOSED), (MIXED, MIXED)] {
-            assert_eq!(is_right(&password(typed), &kept_before(before)), Ok(true), "{before:?} {typed:?}");
+            assert_eq!(is_right(&password(typed), &hash_as_typed(before)), Ok(true), "{before:?} {typed:?}");
         }
-    }
-
-    #[test]
-    fn an_older_frontend_finds_the_hash_that_it_would_have_made_and_may_replace_it() {
-        let kept = hash(&password(MIXED)).expect("hashed");
-        let compares = PasswordHash::new(&kept.hash).expect("a hash");
-        assert_eq!(Argon2::default().verify_password(MIXED.as_bytes(), &compares), Ok(()));
-        let replaced = StoredPassword { normalised: kept.normalised, ..kept_before("battery staple") };
-        assert_eq!(is_right(&password("battery staple"), &replaced), Ok(true));
-        assert_eq!(is_right(&password(MIXED), &replaced), Ok(false), "the earlier password opens nothing");
     }
 
     #[tokio::test]

@@ -6,6 +6,7 @@
 use super::password::StoredPassword;
 use super::sign_outs;
 use crate::common::claim::{self, Attempt};
+use crate::old_formats::AnyPassword;
 use domain::account::Email;
 use store::{Contents, Edit, Fields, Kind};
 use uuid::Uuid;
@@ -13,7 +14,6 @@ use uuid::Uuid;
 pub(super) const RECORD: Kind<Record> = Kind::fields("");
 const EMAIL: &str = "email";
 const PASSWORD: &str = "password";
-const NORMALISED_PASSWORD: &str = "password-nfc";
 
 /// An attempt to sign up, or an account.
 #[derive(Clone, PartialEq, Eq)]
@@ -33,18 +33,14 @@ pub(super) struct Record {
 impl store::Record for Record {
     fn from_fields(key: &str, fields: &Fields) -> Option<Self> {
         let Attempt { id, created_ms, sure } = Attempt::from_fields(key, fields)?;
-        let normalised = fields.get(NORMALISED_PASSWORD).cloned();
-        let password = fields.get(PASSWORD).cloned().map(|hash| StoredPassword { hash, normalised });
+        let password = fields.get(PASSWORD).map(|hash| AnyPassword::from_account(hash, fields).into());
         Some(Self { id, email: fields.get(EMAIL)?.parse().ok()?, password, created_ms, sure })
     }
 
     fn to_fields(&self) -> Fields {
         let mut fields = self.attempt().to_fields();
         fields.insert(EMAIL.into(), self.email.as_str().into());
-        if let Some(StoredPassword { hash, normalised }) = self.password.clone() {
-            fields.insert(PASSWORD.into(), hash);
-            fields.extend(normalised.map(|hash| (NORMALISED_PASSWORD.into(), hash)));
-        }
+        fields.extend(self.password.clone().map(|password| (PASSWORD.into(), password.hash)));
         fields
     }
 }
@@ -75,7 +71,6 @@ pub(super) fn accounts(table: &Contents) -> Vec<Record> {
 
 /// Sets the password of an account, unless the account has been removed.
 pub(super) fn set_password(edit: &mut Edit, id: Uuid, kept: &StoredPassword) {
-    // The normalised hash of an earlier password may remain. It has another salt than the new hash, so it is ignored.
     edit.update(&RECORD, &id.to_string(), |account| account.password = Some(kept.clone()));
 }
 
@@ -92,7 +87,7 @@ mod tests {
     use super::*;
 
     fn kept(hash: &str) -> StoredPassword {
-        StoredPassword { hash: hash.into(), normalised: None }
+        StoredPassword { hash: hash.into() }
     }
 
     /// Writes an attempt with this id and time.

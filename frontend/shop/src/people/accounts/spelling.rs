@@ -31,20 +31,6 @@ pub(super) fn normalised(password: &str) -> String {
     password.chars().map(|letter| if is_space(letter) { ' ' } else { letter }).nfc().collect()
 }
 
-/// Returns the forms in which a password may have been hashed, the normalised one first. Most passwords have only one. The
-/// first release hashed passwords as the customer's system composed them.
-pub(super) fn forms(password: &str) -> Vec<String> {
-    let normalised = normalised(password);
-    let decomposed = normalised.nfd().collect();
-    let mut forms = vec![normalised];
-    for form in [password.to_owned(), decomposed] {
-        if !forms.contains(&form) {
-            forms.push(form);
-        }
-    }
-    forms
-}
-
 /// Returns whether it is a space other than the ASCII space (general category `Zs`).
 const fn is_space(letter: char) -> bool {
     matches!(letter, '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}')
@@ -83,7 +69,5 @@ mod tests {
         for same in ["Caf\u{e9} cr\u{e8}me", "Cafe\u{301} cre\u{300}me", "Caf\u{e9}\u{a0}cre\u{300}me"] {
             assert_eq!(normalised(same), "Caf\u{e9} cr\u{e8}me");
         }
-        assert_eq!(forms("correct horse"), ["correct horse"]);
-        assert_eq!(forms("e\u{301} x\u{a0}"), ["\u{e9} x ", "e\u{301} x\u{a0}", "e\u{301} x "]);
     }
 }

@@ -16,8 +16,7 @@ use wire::promotion::{PriorPriceRequest, PromotionChange, PromotionRequest};
 /// Time between two looks at the settings. A look sends no request.
 const LIMIT_POLL: Duration = Duration::from_millis(500);
 
-/// Time after which a limit is applied once more. A sale may have been saved meanwhile by a frontend with the former settings, or
-/// by a release that wrote no limits.
+/// Time after which a limit is applied once more. A sale may have been saved meanwhile by a frontend with the former settings.
 const REPETITION_DELAY: Duration = Duration::from_secs(15);
 
 impl Inventory {

@@ -69,7 +69,7 @@ impl Queues {
             tokio::time::sleep(REQUEST_SHARE).await;
         }
         for (&item, book) in &books {
-            // Release 0.6 recorded no promises. Without a record, this one would end on the first day of sale, delivered or not.
+            // Without a record, the promise would end on the first day of sale, delivered or not.
             if book.state().promised.is_unset() && book.state().is_promised(today) {
                 drop(self.catalogs.record_promise(item, true).await);
             }

@@ -1,6 +1,6 @@
 //! Compares the lists, counts, sums and search terms with the orders. Orders that are not listed yet are left out.
 
-use super::super::read_order;
+use super::super::{KIND, read_order};
 use super::terms::{Periods, TermRow, read_terms};
 use super::{Entries, read_entry, title_words};
 use domain::customer::CustomerId;
@@ -11,8 +11,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Rows per query.
 const PAGE: u32 = 500;
-/// The version of a file after `12_number_periods.sql`.
-const NUMBER_PERIODS_SINCE: u32 = 17;
 
 const ORDERS: &str = "select body, placed, sales, listing from orders where id > ?1 order by id limit ?2";
 const ROWS: &str = "select list, since_ms, number, order_id, created_ms, kind from list_row
@@ -24,15 +22,15 @@ const CUSTOMERS: &str = "select id, is_searched, terms from customer
 const TERMS: &str = "select period, term, created_ms, number from customer_term
     where (period, term, created_ms, number) > (?1, ?2, ?3, ?4) order by period, term, created_ms, number limit ?5";
 const COUNT_ROWS: &str = "select count(*) as total from list_row";
-const VERSION: &str = "pragma user_version";
+const VERSION: &str = "select user_version as version from pragma_user_version";
+const SHARED_VERSION: &str = "select version from version";
 
 #[cfg(test)]
 pub(super) const STATEMENTS: &[&str] = &[ORDERS, ROWS, TALLIES, TITLE_WORDS, CUSTOMERS, TERMS, COUNT_ROWS];
 
 pub(crate) fn differences(data: &dyn Data) -> sql::Result<Vec<String>> {
     let mut found = Vec::new();
-    // The data of an earlier version gets these tables at its next start.
-    if replica::has_table(data, "list_row")? {
+    if is_migrated(data)? {
         let entries = compare_orders(data, &mut found)?;
         compare_rows(data, &entries, &mut found)?;
         compare_tallies(data, &entries, &mut found)?;
@@ -52,7 +50,7 @@ fn compare_orders(data: &dyn Data, found: &mut Vec<String>) -> sql::Result<Entri
         after = last.id.to_string();
         for (order, entry) in page {
             let Some(entry) = entry else { continue };
-            if !entry.is_outdated() && entry != Entry::from_order(&order) {
+            if entry != Entry::from_order(&order) {
                 found.push(format!("order {}: its list entry does not match the order", order.id));
             }
             if !title_words(&order).iter().all(|word| words.contains(word)) {
@@ -104,11 +102,13 @@ fn compare_tallies(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) 
     Ok(())
 }
 
-/// A check doesn't migrate the file of an earlier version, whose periods go by time.
-fn stored_periods(data: &dyn Data) -> sql::Result<Periods> {
-    let is_earlier =
-        !data.is_shared() && only(data, VERSION, (), |row| row.get::<u32>("user_version"))? < NUMBER_PERIODS_SINCE;
-    Ok(if is_earlier { Periods::ByTime } else { Periods::from_engine(data) })
+/// A check migrates nothing, and until their migration the tables may have no lists, or lists by other rules.
+fn is_migrated(data: &dyn Data) -> sql::Result<bool> {
+    let (statement, steps) = match KIND.shared.filter(|_| data.is_shared()) {
+        Some(shared) => (SHARED_VERSION, shared.steps),
+        None => (VERSION, KIND.tables),
+    };
+    Ok(only(data, statement, (), |row| row.get::<usize>("version"))? == steps.len())
 }
 
 /// The terms themselves can't be checked: frontends compute them.
@@ -117,7 +117,7 @@ fn compare_terms(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) ->
         entries.values().filter_map(|entry| Some((entry.customer?, entry))).collect();
     let read =
         |row: &Row<'_>| Ok((parsed::<CustomerId>(row, "id")?, row.get::<bool>("is_searched")?, read_terms(row)?));
-    let periods = stored_periods(data)?;
+    let periods = Periods::from_engine(data);
     let mut expected: BTreeSet<TermRow> = BTreeSet::new();
     let mut after = String::new();
     loop {

@@ -43,7 +43,6 @@ pub(super) enum Periods {
 }
 
 impl Periods {
-    /// The rule of tables that have all migrations.
     pub(super) fn from_engine(data: &dyn Data) -> Self {
         if data.is_shared() { Self::ByTime } else { Self::ByNumber }
     }
