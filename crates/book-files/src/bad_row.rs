@@ -1,5 +1,6 @@
 //! Errors in a file, and their positions.
 
+use crate::source::Broken;
 use domain::message::{FieldName, Message, Position};
 use std::borrow::Borrow;
 use std::{fmt, io};
@@ -34,6 +35,12 @@ impl BadRow {
     /// An error of the whole file.
     pub(crate) fn of_file(reason: Message) -> Self {
         Self { ends_file: true, ..Self::at(Position::default(), reason) }
+    }
+}
+
+impl From<Broken> for BadRow {
+    fn from(Broken { line, reason }: Broken) -> Self {
+        Self { ends_file: true, ..Self::at(Position::Line(line), reason) }
     }
 }
 

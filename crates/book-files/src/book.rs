@@ -49,7 +49,7 @@ pub struct FiledBook {
     pub cover: Option<String>,
     /// Its tags in the shop from which the file comes.
     pub tags: Vec<String>,
-    /// The own number as earlier releases have read it, if that differs.
+    /// Another SKU under which the shop may have the book. It then gets the row's own.
     pub former_sku: Option<String>,
     /// Whether the supplier has deleted its record of the book.
     pub withdrawn: bool,

@@ -23,10 +23,6 @@ impl<R> Bounded<R> {
     pub(super) fn next_book(&mut self) {
         self.mark = self.read;
     }
-
-    pub(super) fn inner(&self) -> &R {
-        &self.inner
-    }
 }
 
 impl<R: BufRead> BufRead for Bounded<R> {

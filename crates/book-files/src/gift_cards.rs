@@ -142,7 +142,7 @@ mod tests {
 
     fn read_file(file: &str) -> CardList {
         let today = domain::calendar::parse_day("2027-01-04").expect("a day");
-        let table = PlainTable::with_columns(file.as_bytes(), COLUMNS, 100).expect("a table");
+        let table = PlainTable::with_columns(file.as_bytes(), None, COLUMNS, 100).expect("a table");
         let places = places(&table);
         read(&table.rows(places, &table.row_filter(Subject::Cards, &places, today)), "€")
     }

@@ -10,7 +10,6 @@ mod availability;
 mod bad_row;
 mod book;
 mod bounded;
-mod entities;
 mod form;
 mod gaps;
 mod generated;
@@ -46,7 +45,7 @@ pub use values::is_grade;
 pub use writer::{Target, Writer};
 
 use book::MAX_PLACE;
-use options::{country_of_shop, currency_of_shop};
+use options::currency_of_shop;
 use reader::{Found, Wrong};
 use values::optional;
 

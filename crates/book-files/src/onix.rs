@@ -18,12 +18,13 @@ pub(super) mod write;
 
 use super::bounded::Bounded;
 use super::source::Text;
-use super::{Found, Position, ReadOptions, entities, markup as text};
+use super::{Found, Position, ReadOptions, markup as text};
 use crate::bad_row::xml_message;
 use domain::message::{FieldName, Message, OnixError, ReadingNote};
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Error, Reader};
 use record::{RecordOptions, Refused, Wrong};
+use std::io::BufRead;
 
 /// An element of a record. Unknown elements inside it are omitted.
 #[derive(Debug, Default)]
@@ -58,7 +59,9 @@ const MAX_DEPTH: usize = 16;
 
 /// Iterates over the records of a message.
 pub(super) struct Records {
-    reader: Reader<Bounded<Text>>,
+    reader: Reader<Bounded<Box<dyn BufRead + Send>>>,
+    /// A note on the encoding, if letters may be wrong.
+    pub(super) note: Option<ReadingNote>,
     buffer: Vec<u8>,
     taking: RecordOptions,
     number: u64,
@@ -80,13 +83,14 @@ enum Stop {
 
 impl Records {
     pub(super) fn new(file: Text, reading: &ReadOptions) -> Self {
-        let mut reader = Reader::from_reader(Bounded::new(file));
+        let mut reader = Reader::from_reader(Bounded::new(file.bytes));
         reader.config_mut().check_end_names = true;
         reader.config_mut().expand_empty_elements = true;
         // Some senders write `&` in texts.
         reader.config_mut().allow_dangling_amp = true;
         Self {
             reader,
+            note: file.note,
             buffer: Vec::new(),
             taking: RecordOptions::new(reading),
             number: 0,
@@ -94,11 +98,6 @@ impl Records {
             begun: false,
             over: false,
         }
-    }
-
-    /// Returns a note on the encoding, if letters may be wrong.
-    pub(super) fn note(&self) -> Option<ReadingNote> {
-        self.reader.get_ref().inner().note()
     }
 
     /// Reads the next record; `None` at the end of the message.
@@ -170,11 +169,11 @@ impl Records {
             match self.reader.read_event_into(&mut self.buffer).map_err(|error| unreadable(&error, position))? {
                 Event::Start(tag) if here.name == "Text" => {
                     markup += 1;
-                    text::open(&mut here.text, tag.local_name().as_ref());
+                    text::add_break(&mut here.text, tag.local_name().as_ref());
                 }
                 Event::End(tag) if markup > 0 => {
                     markup -= 1;
-                    text::close(&mut here.text, tag.local_name().as_ref());
+                    text::add_break(&mut here.text, tag.local_name().as_ref());
                 }
                 Event::Start(tag) => match tags::reference_name(tag.local_name().as_ref()) {
                     Some(_) if above.len() >= MAX_DEPTH => {
@@ -197,7 +196,7 @@ impl Records {
                 Event::Text(piece) => here.text.push_str(&piece),
                 Event::CData(piece) => here.text.push_str(&piece),
                 // Also accept the named entities of HTML. XML has only five, and senders forget that.
-                Event::GeneralRef(entity) => match entities::resolve(&entity) {
+                Event::GeneralRef(entity) => match text::entity(&entity) {
                     Some(letters) => here.text.push_str(&letters),
                     None => wrong = Some(OnixError::UnknownEntity(entity.chars().take(40).collect::<String>()).into()),
                 },
@@ -247,7 +246,7 @@ impl Iterator for Records {
     }
 }
 
-/// Converts the `dateformat` attribute of a date into an element beside it, as in earlier releases.
+/// Converts the `dateformat` attribute of a date into an element beside it, which ONIX allows as well.
 fn form(date: &BytesStart<'_>) -> Option<Element> {
     let form = date.try_get_attribute("dateformat").ok().flatten()?;
     Some(Element { name: "DateFormat", text: form.value.to_string(), inside: Vec::new() })

@@ -1,6 +1,8 @@
 //! The options for reading a file, and their defaults from the shop's settings.
 
 use crate::Mapping;
+use crate::source::EncodingHint;
+use domain::calendar::Zone;
 use domain::message::{Message, ValueError};
 use domain::money::currency_code;
 use domain::promotion::PromotionRules;
@@ -60,6 +62,16 @@ impl ReadOptions {
         is_own && self.tax_rates.as_ref().is_some_and(|rates| !rates.is_empty() && !rates.contains_key(class))
     }
 
+    /// The ISO 3166 code of the country that counts for this file.
+    pub(crate) fn country_code(&self) -> Option<String> {
+        let code = self.country.clone().or_else(country_of_shop).or_else(|| self.shop_country.clone());
+        code.map(|code| code.to_uppercase())
+    }
+
+    pub(crate) fn encoding_hint(&self) -> EncodingHint {
+        EncodingHint { choice: self.encoding, country: self.country_code().and_then(|code| code.parse().ok()) }
+    }
+
     /// The sign or code of the shop's currency.
     pub(crate) fn shop_sign(&self) -> &str {
         self.shop_currency.as_deref().unwrap_or(wire::currency::DEFAULT_SIGN)
@@ -72,14 +84,13 @@ pub(crate) fn currency_of_shop(reading: &ReadOptions) -> Option<String> {
 }
 
 /// The country of the shop, if it is set.
-pub(crate) fn country_of_shop() -> Option<String> {
+fn country_of_shop() -> Option<String> {
     std::env::var("SHOP_COUNTRY").ok().filter(|country| !country.is_empty())
 }
 
 /// Returns the UTC day of a time in Unix milliseconds.
 pub fn day_of(now_ms: u64) -> Option<Published> {
-    let day = time::OffsetDateTime::from_unix_timestamp(i64::try_from(now_ms / 1000).ok()?).ok()?.date();
-    Published::new(u16::try_from(day.year()).ok()?, day.month().into(), day.day()).ok()
+    crate::values::dates::published(Zone::UTC.day(now_ms))
 }
 
 /// Checks that a country is an ISO 3166 code, such as DE.

@@ -10,19 +10,22 @@ pub(crate) use row_filter::FilterOptions;
 pub use row_filter::{CellValue, ColumnValue, Meaning, RowAnswers, RowFilter, RowQuestion, RowVerdict, Subject};
 pub(crate) use vocabulary::{is_negation, truth, words};
 
+use crate::BadRow;
 use crate::bad_row::io_message;
-use crate::source::{Content, Rating, Row, Source, Text};
-use crate::table::delimited::Delimited;
-use crate::table::header::{DELIMITERS, MAX_ROWS as HEAD_ROWS};
+use crate::source::{Broken, Content, EncodingHint, HEAD_ROWS, HeaderRule, Row, Rows, Source};
 use domain::calendar::Date;
 use domain::csv::unguarded;
+use domain::customer::Country;
 use domain::fold::folded;
-use domain::message::{FileError, Message, Position, WorkbookError};
-use std::io::Read as _;
+use domain::message::{Message, WorkbookError};
+use std::io::{Cursor, Read};
 use std::sync::Arc;
 
 /// Maximum megabytes of a text after unpacking.
 pub const MAX_TEXT_MEGABYTES: usize = 32;
+const MAX_TEXT_BYTES: usize = MAX_TEXT_MEGABYTES * 1_000_000;
+/// Maximum cells, each of which takes memory even if it is empty.
+const MAX_CELLS: usize = 8_000_000;
 /// The columns that a table must have, counted from the first.
 const REQUIRED_COLUMNS: usize = 2;
 
@@ -56,55 +59,55 @@ pub enum TableError {
     NoHeader,
     /// It has more than this many rows.
     TooLong(usize),
-    /// It has more than [`MAX_TEXT_MEGABYTES`].
+    /// It has more than [`MAX_TEXT_MEGABYTES`], or too many cells.
     TooLarge,
 }
 
 impl PlainTable {
-    /// Reads a table whose header has the first two of these columns.
+    /// Reads a table whose header has the first two of these columns. The shop's `country` helps to guess the encoding.
     pub fn with_columns<const N: usize>(
         file: &[u8],
+        country: Option<Country>,
         names: ColumnNames<N>,
         max_rows: usize,
     ) -> Result<Self, TableError> {
-        Self::read(file, max_rows, move |row| {
+        Self::read(file, country, max_rows, &move |row: &[String]| {
             names.iter().take(REQUIRED_COLUMNS).all(|names| position(row, names).is_some()).then_some((0, 0))
         })
     }
 
-    /// `rate` says how likely a row is the header; `None` if it can't be.
     pub(crate) fn read(
         file: &[u8],
+        country: Option<Country>,
         max_rows: usize,
-        rate: impl Fn(&[String]) -> Option<(usize, usize)> + Copy + Send + 'static,
+        rule: &impl HeaderRule,
     ) -> Result<Self, TableError> {
-        let rows = match Source::Memory(file.into()).open(None, &Arc::default()).map_err(TableError::Unreadable)? {
-            Content::Text(text) => {
-                let bytes = whole_text(text)?;
-                let best_rating = |delimiter: &u8| {
-                    let mut rows = Delimited::new(bytes.as_slice(), *delimiter);
-                    std::iter::from_fn(|| rows.next().ok().flatten()).take(HEAD_ROWS).map(|row| rate(&row.cells)).max()
-                };
-                // Reversed, so that the first of equal ones wins.
-                let delimiter = DELIMITERS.into_iter().rev().max_by_key(best_rating).unwrap_or(b',');
-                let mut rows = Delimited::new(bytes.as_slice(), delimiter);
-                let next = || rows.next().map_err(|broken| Message::at(&Position::Line(broken.line), broken.reason));
-                filled_rows(next, max_rows)?
-            }
-            Content::Workbook(mut workbook) => {
-                workbook.max_rows = (max_rows + HEAD_ROWS).try_into().ok();
-                let has_header = move |rows: &[Row]| rows.iter().any(|row| rate(&row.cells).is_some());
-                let rate_sheet =
-                    move |rows: &[Row]| if has_header(rows) { Rating::Clear } else { Rating::Unclear(0, 0) };
-                let mut sheet = workbook.sheet(HEAD_ROWS, rate_sheet);
-                filled_rows(|| sheet.next(), max_rows)?
-            }
+        let hint = EncodingHint { choice: None, country };
+        let mut content = Source::Memory(file.into()).open(hint, &Arc::default()).map_err(TableError::Unreadable)?;
+        match &mut content {
+            Content::Text(text) => text.bytes = Box::new(Cursor::new(whole_text(&mut text.bytes)?)),
+            Content::Workbook(workbook) => workbook.max_rows = (max_rows + HEAD_ROWS).try_into().ok(),
+        }
+        let error = |broken: Broken| match broken.reason {
+            Message::WorkbookTooLarge(WorkbookError::Rows(_)) => TableError::TooLong(max_rows),
+            _ => unreadable(broken),
         };
-        let ratings =
-            rows.iter().take(HEAD_ROWS).enumerate().filter_map(|(place, row)| Some((place, rate(&row.cells)?)));
-        let (place, _) = ratings.rev().max_by_key(|(_, rating)| *rating).ok_or(TableError::NoHeader)?;
-        let table = Self { header: names(&rows[place]), rows: rows.into_iter().skip(place + 1).collect() };
-        if table.data_rows().count() > max_rows { Err(TableError::TooLong(max_rows)) } else { Ok(table) }
+        let (header, mut rows) = Rows::open(content, rule).map_err(error)?;
+        let mut table = Self { header: names(&header.ok_or(TableError::NoHeader)?), rows: Vec::new() };
+        let mut cells = 0;
+        let mut bytes = 0;
+        while table.rows.len() <= max_rows + HEAD_ROWS
+            && let Some(row) = rows.next().map_err(error)?
+        {
+            cells += row.cells.len();
+            bytes += row.cells.iter().map(String::len).sum::<usize>();
+            if cells > MAX_CELLS || bytes > MAX_TEXT_BYTES {
+                return Err(TableError::TooLarge);
+            }
+            table.rows.push(row);
+        }
+        let is_too_long = table.rows.len() > max_rows + HEAD_ROWS || table.data_rows().count() > max_rows;
+        if is_too_long { Err(TableError::TooLong(max_rows)) } else { Ok(table) }
     }
 
     pub fn is_empty(&self) -> bool {
@@ -146,38 +149,16 @@ impl PlainTable {
     }
 }
 
-fn whole_text(text: Text) -> Result<Vec<u8>, TableError> {
-    let max_bytes = MAX_TEXT_MEGABYTES * 1_000_000;
+/// Reads a text before its rows, because blank ones count for no other limit.
+fn whole_text(text: impl Read) -> Result<Vec<u8>, TableError> {
     let mut bytes = Vec::new();
-    text.take(max_bytes as u64 + 1)
-        .read_to_end(&mut bytes)
-        .map_err(|error| TableError::Unreadable(io_message(error)))?;
-    match bytes.len() {
-        length if length > max_bytes => Err(TableError::TooLarge),
-        _ if bytes.contains(&0) => Err(TableError::Unreadable(FileError::NoText.into())),
-        _ => Ok(bytes),
-    }
+    let result = text.take(MAX_TEXT_BYTES as u64 + 1).read_to_end(&mut bytes);
+    result.map_err(|error| unreadable(Broken::after(&bytes, io_message(error))))?;
+    if bytes.len() > MAX_TEXT_BYTES { Err(TableError::TooLarge) } else { Ok(bytes) }
 }
 
-/// Stops as soon as the file is known to be too long.
-fn filled_rows(
-    mut next: impl FnMut() -> Result<Option<Row>, Message>,
-    max_rows: usize,
-) -> Result<Vec<Row>, TableError> {
-    let mut rows = Vec::new();
-    let error = |reason| match reason {
-        Message::WorkbookTooLarge(WorkbookError::Rows(_)) => TableError::TooLong(max_rows),
-        reason => TableError::Unreadable(reason),
-    };
-    while let Some(row) = next().map_err(error)? {
-        if rows.len() > max_rows + HEAD_ROWS {
-            return Err(TableError::TooLong(max_rows));
-        }
-        if row.cells.iter().any(|cell| !cell.trim().is_empty()) {
-            rows.push(row);
-        }
-    }
-    Ok(rows)
+fn unreadable(broken: Broken) -> TableError {
+    TableError::Unreadable(BadRow::from(broken).message())
 }
 
 fn names(row: &Row) -> Vec<String> {

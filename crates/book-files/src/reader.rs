@@ -1,16 +1,14 @@
 //! Detects the format of a file, and iterates over its books.
 
 use crate::availability::without_offer;
-use crate::bad_row::io_message;
 use crate::identifiers::{Occurrence, SeenIdentifiers};
-use crate::source::{Content, Source};
+use crate::source::{Content, Source, Text};
 use crate::table::{Opened, Table};
 use crate::{BadRow, FiledBook, Gaps, Position, ReadOptions, Repeated, onix};
 use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::money::check_price;
 use domain::supply::Availability;
 use domain::{Isbn, ItemId};
-use std::io::BufRead;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, LazyLock};
@@ -53,15 +51,18 @@ pub fn columns(path: &Path, reading: &ReadOptions) -> Option<Vec<FileColumn>> {
 
 /// Opens a table for a pass of its own.
 fn open_table(source: &Source, reading: &ReadOptions) -> Option<Opened> {
-    match source.open(reading.encoding, &Arc::default()).ok()? {
-        Content::Text(mut text) => (!is_xml(&mut text).ok()?).then(|| Opened::text(text, &reading.mapping).ok())?,
-        Content::Workbook(workbook) => Opened::workbook(workbook, &reading.mapping).ok(),
+    let mut content = source.open(reading.encoding_hint(), &Arc::default()).ok()?;
+    if let Content::Text(text) = &mut content
+        && is_xml(text)
+    {
+        return None;
     }
+    Opened::new(content, &reading.mapping).ok()
 }
 
-fn is_xml(text: &mut impl BufRead) -> Result<bool, BadRow> {
-    let start = text.fill_buf().map_err(|error| BadRow::of_file(io_message(error)))?;
-    Ok(start.trim_ascii_start().starts_with(b"<"))
+/// An unreadable text is no XML: the reader of tables reports its error.
+fn is_xml(text: &mut Text) -> bool {
+    text.bytes.fill_buf().is_ok_and(|start| start.trim_ascii_start().starts_with(b"<"))
 }
 
 impl Books {
@@ -80,16 +81,17 @@ impl Books {
             check_price(price, reading.shop_sign()).map_err(refusal)?;
         }
         let read = Arc::default();
-        let opened = match source.open(reading.encoding, &read).map_err(BadRow::of_file)? {
+        let content = match source.open(reading.encoding_hint(), &read).map_err(BadRow::of_file)? {
             Content::Text(mut text) => {
-                if is_xml(&mut text)? {
+                if is_xml(&mut text) {
                     let records = Box::new(onix::Records::new(text, reading));
                     return Ok(Self::from_format(Format::Onix(records), Gaps::default(), read, reading));
                 }
-                Opened::text(text, &reading.mapping)?
+                Content::Text(text)
             }
-            Content::Workbook(workbook) => Opened::workbook(workbook, &reading.mapping)?,
+            workbook @ Content::Workbook(_) => workbook,
         };
+        let opened = Opened::new(content, &reading.mapping)?;
         let options = reading.clone();
         let date_order = move || open_table(&source, &options)?.date_order(&options);
         let table = Table::new(opened, reading, LazyLock::new(Box::new(date_order)))?;
@@ -162,10 +164,10 @@ impl Books {
     }
 
     /// Returns notes about the file as a whole, for the summary.
-    pub fn notes(&mut self) -> Vec<Message> {
-        let notes = match &mut self.format {
+    pub fn notes(&self) -> Vec<Message> {
+        let notes = match &self.format {
             Format::Table(table) => table.notes(),
-            Format::Onix(records) => records.note().into_iter().collect(),
+            Format::Onix(records) => records.note.iter().cloned().collect(),
         };
         notes.into_iter().map(Message::from).collect()
     }

@@ -1,17 +1,19 @@
 //! Opens a file as people save and send it: text in any encoding, packed in an archive, or a workbook.
 
 mod decode;
+mod delimited;
 mod encoding;
+mod rows;
 mod workbook;
 mod worker;
 
+pub(super) use encoding::EncodingHint;
 pub use encoding::encoding;
-pub(super) use workbook::{Rating, Sheet};
+pub(super) use rows::{HEAD_ROWS, HeaderRule, Rows};
 
 use crate::bad_row::io_message;
 use decode::Utf8;
-use domain::message::{FileError, Message};
-use encoding_rs::Encoding;
+use domain::message::{FileError, Message, ReadingNote};
 use flate2::bufread::MultiGzDecoder;
 use std::borrow::Cow;
 use std::fs::{self, File};
@@ -27,6 +29,9 @@ const BUFFER: usize = 64 * 1024;
 /// Maximum names of files in an error message.
 const MAX_NAMED: usize = 5;
 
+/// Maximum columns of a table, apart from empty ones.
+const MAX_COLUMNS: usize = 1000;
+
 /// A row of a table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Row {
@@ -41,8 +46,33 @@ pub(super) struct Row {
     pub(super) whole: bool,
 }
 
-/// The decoded text of a file.
-pub(super) type Text = Utf8<Box<dyn BufRead + Send>>;
+/// Why the rest of a table can't be read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Broken {
+    /// 0 for the file as a whole.
+    pub(super) line: u64,
+    pub(super) reason: Message,
+}
+
+impl Broken {
+    /// Returns an error that follows this beginning of a text.
+    pub(super) fn after(text: &[u8], reason: Message) -> Self {
+        Self { line: memchr::memchr_iter(b'\n', text).count() as u64 + 1, reason }
+    }
+}
+
+impl From<Message> for Broken {
+    fn from(reason: Message) -> Self {
+        Self { line: 0, reason }
+    }
+}
+
+/// The text of a file, in UTF-8.
+pub(super) struct Text {
+    pub(super) bytes: Box<dyn BufRead + Send>,
+    /// A note on the file's encoding, if letters may be wrong.
+    pub(super) note: Option<ReadingNote>,
+}
 
 pub(super) enum Content {
     Text(Text),
@@ -110,11 +140,11 @@ impl Source {
         }
     }
 
-    /// Opens the file. `choice` is the encoding that the operator has named, and `read` counts the bytes.
+    /// Opens the file. `read` counts the bytes.
     ///
     /// # Errors
     /// The reason, if the file can't be read or is of a kind that has no books.
-    pub(super) fn open(&self, choice: Option<&'static Encoding>, read: &Arc<AtomicU64>) -> Result<Content, Message> {
+    pub(super) fn open(&self, hint: EncodingHint, read: &Arc<AtomicU64>) -> Result<Content, Message> {
         let bytes = match self.unpack(read.clone())? {
             Unpacked::Bytes(bytes) => bytes,
             Unpacked::Workbook(workbook) => return Ok(Content::Workbook(workbook)),
@@ -122,8 +152,9 @@ impl Source {
         let Unpacked::Bytes(preview) = self.unpack(Arc::default())? else {
             return Err(FileError::Replaced.into());
         };
-        let encoding = encoding::decide(preview, choice).map_err(io_message)?;
-        Ok(Content::Text(Utf8::new(bytes, encoding)))
+        let (encoding, note) = encoding::decide(preview, hint).map_err(io_message)?;
+        let bytes = Box::new(BufReader::with_capacity(BUFFER, Utf8::new(bytes, encoding)));
+        Ok(Content::Text(Text { bytes, note }))
     }
 
     /// Opens the file and detects its kind by its first bytes.

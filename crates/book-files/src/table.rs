@@ -4,9 +4,8 @@ mod attributes;
 mod authors;
 mod columns;
 mod converter;
-pub(crate) mod delimited;
 mod dropped;
-pub(crate) mod header;
+mod header;
 mod inventory;
 mod list_columns;
 mod list_dates;
@@ -21,69 +20,30 @@ mod write;
 
 pub(super) use columns::COLUMNS;
 pub use columns::Mapping;
+pub(super) use header::Opened;
 pub use products::is_system_number;
 pub(super) use write::cell;
 pub use write::{ExportOptions, ExportWriter};
 
-use super::bounded::Bounded;
-use super::source::{self, Row, Sheet, Workbook};
-use super::values::{self, DateOrder};
+use super::source::{Broken, Row, Rows};
+use super::values;
 use super::{BadRow, FiledBook, Found, Position, ReadOptions};
 use crate::availability::without_offer;
-use crate::bad_row::io_message;
 use authors::AuthorColumns;
 use converter::{Converted, Converter, PendingRow};
-use delimited::{Broken, Delimited};
 use domain::Format;
 use domain::csv::unguarded;
-use domain::message::{FieldName, FileError, Message, ReadingNote, RowRemark, WorkbookError};
+use domain::message::{FieldName, FileError, Message, ReadingNote, RowRemark};
 use dropped::DroppedColumns;
-use header::Header;
 use list_columns::ListColumns;
 use prices::PriceColumns;
 use products::Products;
 use promotions::PromotionColumns;
 use row::{Layout, LazyOrder};
-use std::collections::VecDeque;
-use std::io::{BufRead, Chain, Cursor, Read};
 use std::sync::Arc;
 use systems::Kind;
 use tax::TaxColumns;
-use wire::import::{FileColumn, Question};
-
-/// Maximum characters of a sample.
-const MAX_SAMPLE: usize = 60;
-
-/// The text of a file. Its beginning was read to find the header.
-type Text = Bounded<Chain<Cursor<Vec<u8>>, source::Text>>;
-
-enum Rows {
-    Text(Box<Delimited<Text>>),
-    Workbook { first: VecDeque<Row>, others: Sheet },
-}
-
-impl Rows {
-    fn next(&mut self) -> Result<Option<Row>, Broken> {
-        match self {
-            Self::Text(rows) => {
-                rows.input().next_book();
-                rows.next()
-            }
-            Self::Workbook { first, others } => match first.pop_front() {
-                Some(row) => Ok(Some(row)),
-                None => others.next().map_err(|error| Broken { line: 0, reason: error }),
-            },
-        }
-    }
-
-    /// Returns a note on the encoding of a text, or on the sheets of a workbook.
-    fn note(&mut self) -> Option<ReadingNote> {
-        match self {
-            Self::Text(rows) => rows.input().inner().get_ref().1.note(),
-            Self::Workbook { others, .. } => others.note(),
-        }
-    }
-}
+use wire::import::Question;
 
 /// Reads the books of a table.
 pub(super) struct Table {
@@ -107,108 +67,13 @@ pub(super) struct Table {
     is_over: bool,
 }
 
-/// The rows of a file below its header.
-pub(super) struct Opened {
-    header: Header,
-    rows: Rows,
-    /// Whether it lists a till's sales, whose quantities would be taken for the copies in stock.
-    is_from_till: bool,
-}
-
-impl Opened {
-    /// Finds the header of a text.
-    ///
-    /// # Errors
-    /// If the file is no table, or can't be read.
-    pub(super) fn text(mut text: source::Text, mapping: &Mapping) -> Result<Self, BadRow> {
-        let mut head = Vec::new();
-        while head.len() < header::MAX_HEAD {
-            let more = text.fill_buf().map_err(|error| BadRow::of_file(io_message(error)))?;
-            let length = more.len();
-            if length == 0 {
-                break;
-            }
-            head.extend_from_slice(more);
-            text.consume(length);
-        }
-        if head.contains(&0) {
-            return Err(BadRow::of_file(FileError::NoText.into()));
-        }
-        let (delimiter, header) =
-            header::in_text(&head, mapping).ok_or_else(|| BadRow::of_file(FileError::Empty.into()))?;
-        let mut samples = Delimited::new(head.as_slice(), delimiter);
-        let samples =
-            std::iter::from_fn(|| samples.next().ok().flatten()).skip(header.above + 1).take(header::MAX_ROWS);
-        // The last row of a long file's beginning may be cut off.
-        let is_from_till = header.is_from_till(samples.filter(|row| row.whole || head.len() < header::MAX_HEAD));
-        let mut rows = Delimited::new(Bounded::new(Read::chain(Cursor::new(head), text)), delimiter);
-        for _ in 0..=header.above {
-            rows.next().map_err(BadRow::from)?;
-        }
-        Ok(Self { header, rows: Rows::Text(Box::new(rows)), is_from_till })
-    }
-
-    /// Finds the sheet with the books, and its header.
-    pub(super) fn workbook(workbook: Workbook, mapping: &Mapping) -> Result<Self, BadRow> {
-        let own_mapping = mapping.clone();
-        let mut rows = workbook.sheet(header::MAX_ROWS, move |rows| header::rate(rows, &own_mapping));
-        let mut first = VecDeque::new();
-        while first.len() < header::MAX_ROWS
-            && let Some(row) = rows.next().map_err(BadRow::of_file)?
-        {
-            first.push_back(row);
-        }
-        let header = header::in_rows(first.make_contiguous(), mapping);
-        let header = header.ok_or_else(|| BadRow::of_file(WorkbookError::Empty.into()))?;
-        first.drain(..=header.above);
-        let is_from_till = header.is_from_till(first.iter().cloned());
-        Ok(Self { header, rows: Rows::Workbook { first, others: rows }, is_from_till })
-    }
-
-    /// The names of the columns, with a sample of each, and ours where the name is known. Those by which an export groups and
-    /// hides its products are left out, because they can't be changed.
-    pub(super) fn columns(mut self, reading: &ReadOptions) -> Vec<FileColumn> {
-        let names = self.header.names();
-        if self.is_from_till {
-            return Vec::new();
-        }
-        let availability = names::availability_place(&names).filter(|_| reading.is_supplier_list);
-        let export = reading.mapping.columns(&names, false).ok().filter(|columns| columns.system.is_some());
-        let ours = |place, name| match (&export, names::usual(name)) {
-            (Some(export), _) => {
-                let is_free = export.uses_of(place).all(|used| used == "variant");
-                export.uses_of(place).filter_map(names::own).min().or(is_free.then_some(""))
-            }
-            (None, Some((ours, _))) if ours != "id" => Some(ours),
-            (None, _) => Some(if availability == Some(place) { columns::AVAILABILITY } else { "" }),
-        };
-        let next = self.rows.next().ok().flatten().unwrap_or_default();
-        let with_name = names.iter().enumerate().filter(|(_, name)| !name.is_empty());
-        let columns = with_name.filter_map(|(place, name)| {
-            let sample = next.cells.get(place).map_or_default(|cell| cell.chars().take(MAX_SAMPLE).collect());
-            Some(FileColumn { name: name.clone(), sample, ours: ours(place, name.as_str())?.to_owned() })
-        });
-        columns.collect()
-    }
-
-    /// Reads all dates, and returns their order of day and month if they agree on one.
-    pub(super) fn date_order(mut self, reading: &ReadOptions) -> Option<DateOrder> {
-        let columns = reading.mapping.columns(&self.header.names(), reading.is_supplier_list).ok()?;
-        let places =
-            ["published", "expected", "on_sale", "sale_from", "sale_until"].map(|ours| columns.places(ours)).concat();
-        let rows = std::iter::from_fn(|| self.rows.next().ok().flatten());
-        values::common_order(rows.flat_map(|row| places.iter().filter_map(move |place| row.cells.get(*place).cloned())))
-    }
-}
-
 impl Table {
     /// Finds the columns.
     ///
     /// # Errors
     /// If a column is missing, unknown or duplicate.
     pub(super) fn new(opened: Opened, reading: &ReadOptions, date_order: LazyOrder) -> Result<Self, BadRow> {
-        let Opened { header, mut rows, is_from_till } = opened;
-        let names = header.names();
+        let Opened { line, names, rows, is_from_till } = opened;
         if is_from_till {
             return Err(BadRow::of_file(FileError::TillSales.into()));
         }
@@ -223,7 +88,7 @@ impl Table {
                 Some(note) => Message::WithNote(Box::new(reason), note),
                 None => reason,
             };
-            BadRow::at(Position::Line(header.row.line), reason)
+            BadRow::at(Position::Line(line), reason)
         })?;
         let dropped = DroppedColumns::new(&columns, &names, reading);
         let authors = AuthorColumns::new(&columns, &names, reading);
@@ -248,7 +113,7 @@ impl Table {
     }
 
     /// Returns notes on how the file was read, and on what was ignored; empty if there are none.
-    pub(super) fn notes(&mut self) -> Vec<ReadingNote> {
+    pub(super) fn notes(&self) -> Vec<ReadingNote> {
         let system = self.layout.columns.system.map(|system| ReadingNote::Export(system.name.to_string()));
         let ignored: Vec<_> =
             self.layout.columns.ignored.iter().filter(|name| !self.taxes.has_read(name)).cloned().collect();
@@ -338,13 +203,11 @@ impl Table {
             return Err(Found::Broken(FileError::CutInRow.into()));
         }
         if row.cells.iter().skip(width).any(|cell| !cell.trim().is_empty()) {
-            match self.rows {
-                // A delimiter too many has moved the other cells.
-                Rows::Text(_) => {
-                    return Err(Found::Bad((None, RowRemark::Width(cells, width).into())));
-                }
-                Rows::Workbook { .. } => self.stray_line = self.stray_line.or(Some(row.line)),
+            // In a text, a delimiter too many has moved the other cells.
+            if self.rows.is_text() {
+                return Err(Found::Bad((None, RowRemark::Width(cells, width).into())));
             }
+            self.stray_line = self.stray_line.or(Some(row.line));
         }
         row.cells.resize(width, String::new());
         for cell in row.cells.iter_mut().filter(|cell| cell.contains('\'')) {
@@ -404,12 +267,6 @@ impl Iterator for Table {
         }
         let Converted { line, row, found } = self.converter.next()?;
         Some((Position::Line(line), if let Some(row) = row { self.title(&row, found) } else { found }))
-    }
-}
-
-impl From<Broken> for BadRow {
-    fn from(Broken { line, reason }: Broken) -> Self {
-        Self { ends_file: true, ..Self::at(Position::Line(line), reason) }
     }
 }
 

@@ -22,6 +22,7 @@ pub(crate) use times::{evidence as date_evidence, read_day_cell};
 use crate::plain_table::{FilterOptions, PlainTable, RowFilter, RowVerdict, Subject, TableError, cell};
 use columns::Places;
 use domain::calendar::Date;
+use domain::customer::Country;
 use domain::till::TillLine;
 use systems::System;
 
@@ -56,8 +57,9 @@ pub struct TillLines {
 }
 
 impl TillTable {
-    pub fn read(file: &[u8]) -> Result<Self, TableError> {
-        let table = PlainTable::read(file, MAX_ROWS, rate_as_header)?;
+    /// Reads a file. The shop's `country` helps to guess the encoding.
+    pub fn read(file: &[u8], country: Option<Country>) -> Result<Self, TableError> {
+        let table = PlainTable::read(file, country, MAX_ROWS, &rate_as_header)?;
         let system = System::recognise(&table.header).filter(|system| system.has_its_rows(&table));
         Ok(Self { table, system })
     }

@@ -187,13 +187,17 @@ async fn import(
         ),
         other => serve::input::unreadable(other),
     })?;
-    let (till, zone) = (&shop.till, shop.settings.loaded().await.map_err(Problem::from)?.zone().clone());
+    let till = &shop.till;
+    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
+    let zone = settings.zone().clone();
+    let country = settings.country();
     let is_preview = query.preview;
     let start =
         query.cursor.as_deref().filter(|_| !is_preview).map_or(Ok(0), str::parse).map_err(|_| wrong_cursor())?;
     let choices = query.choices(&zone)?;
     let has_answers = !choices.rows.by_text.is_empty();
-    let table = block(move || TillTable::read(&body).map_err(|error| wording::table_error(ENGLISH, &error))).await;
+    let table =
+        block(move || TillTable::read(&body, country).map_err(|error| wording::table_error(ENGLISH, &error))).await;
     let table =
         table.unwrap_or_else(|error| Err(error.to_string())).map_err(|detail| Problem::invalid("file", detail))?;
     let file = till.read(&table, choices).await?.map_err(|what| unclear(&table, what))?;

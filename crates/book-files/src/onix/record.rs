@@ -5,7 +5,7 @@ use super::{Element, contact, dates, languages, subjects, supply, text, titles};
 use crate::availability::without_offer;
 use crate::optional::{self, Taken};
 use crate::values::series;
-use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
+use crate::{FiledBook, MAX_PLACE, ReadOptions, currency_of_shop};
 use domain::message::{FieldName, Message, OnixError, ValueError};
 use domain::people;
 use domain::supply::Availability;
@@ -50,10 +50,9 @@ pub(super) struct RecordOptions {
 
 impl RecordOptions {
     pub(super) fn new(reading: &ReadOptions) -> Self {
-        let country = reading.country.clone().or_else(country_of_shop).or_else(|| reading.shop_country.clone());
         Self {
             currency: reading.currency.clone().or_else(|| currency_of_shop(reading)),
-            country: country.map(|code| code.to_uppercase()),
+            country: reading.country_code(),
             today: reading.today.map(|day| day.to_string().replace('-', "")),
             usual: String::new(),
             usual_price_type: String::new(),

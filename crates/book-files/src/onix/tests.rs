@@ -127,8 +127,6 @@ fn declared_encodings_and_byte_order_marks_are_respected() {
         let book = rows[0].as_ref().expect("a good record");
         assert_eq!(book.fields.description.as_deref(), Some("Café"));
     }
-    let unknown = bad(&format!("<?xml version=\"1.0\" encoding=\"klingon\"?>{message}"));
-    assert!(unknown.contains("encoding"), "{unknown}");
     let broken = [b"<?xml version=\"1.0\"?><ONIXMessage release=\"3.0\"><Product><a001>", &b"\xff\xff"[..]].concat();
     assert!(read_as(&broken, None)[0].is_err());
 }

@@ -9,7 +9,7 @@ fn today() -> Date {
 }
 
 fn read(file: &[u8]) -> Result<Vec<(u64, String)>, TableError> {
-    let table = PlainTable::with_columns(file, COLUMNS, 2)?;
+    let table = PlainTable::with_columns(file, None, COLUMNS, 2)?;
     let rows = table.rows(table.places(COLUMNS), &RowFilter::default());
     Ok(rows.into_iter().map(|row| (row.line, row.cells.join("|"))).collect())
 }
@@ -17,7 +17,8 @@ fn read(file: &[u8]) -> Result<Vec<(u64, String)>, TableError> {
 /// Returns the filter of a table that has this column beside two that are read.
 fn filter(subject: Subject, name: &str, cells: &[&str]) -> RowFilter {
     let rows = cells.iter().map(|cell| format!("1,2,{cell}\n")).collect::<Vec<_>>().concat();
-    let table = PlainTable::with_columns(format!("zip,rate,{name}\n{rows}").as_bytes(), COLUMNS, 20).expect("a table");
+    let table =
+        PlainTable::with_columns(format!("zip,rate,{name}\n{rows}").as_bytes(), None, COLUMNS, 20).expect("a table");
     table.row_filter(subject, &[Some(0), Some(1)], today())
 }
 

@@ -9,7 +9,7 @@ mod parts;
 mod sheets;
 mod xls;
 
-pub(crate) use sheets::{Rating, Sheet};
+pub(super) use sheets::{Rating, Sheet};
 
 use super::{Input, Row, Workbook};
 use crate::values::currency::in_number_format;
@@ -37,7 +37,7 @@ pub(crate) enum Kind {
 impl Workbook {
     /// Starts to read the first visible sheet that `rate` takes for a table of books by its first `head` rows, or else the most
     /// likely one.
-    pub(crate) fn sheet(self, head: usize, rate: impl Fn(&[Row]) -> Rating + Send + 'static) -> Sheet {
+    pub(super) fn sheet(self, head: usize, rate: impl Fn(&[Row]) -> Rating + Send + 'static) -> Sheet {
         Sheet::start(head, rate, move |sheets| self.read(sheets))
     }
 

@@ -40,8 +40,6 @@ pub(crate) const COLUMNS: [&str; 28] = [
     "illustrator",
     "edition",
 ];
-/// Earlier releases ignored these columns. They must not change how the other columns of a file are read.
-pub(super) const LATER_COLUMNS: [&str; 3] = ["translator", "illustrator", "edition"];
 /// The last columns of an export. They are read only under these very names, because other systems mean other things by theirs.
 pub(super) const SALE_COLUMNS: [&str; 3] = ["sale_price", "sale_from", "sale_until"];
 pub(super) const FLAG_COLUMNS: [&str; 2] = ["unfixed_price", "stock_only"];
@@ -52,24 +50,8 @@ pub(super) const COVER: &str = "cover";
 pub(super) const AVAILABILITY: &str = "availability";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
-/// The columns that an export may lack: units are written on request, and earlier versions had fewer.
-const OPTIONAL_IN_EXPORTS: [&str; 15] = [
-    "units",
-    "tax_class",
-    "shelf",
-    "condition",
-    "condition_note",
-    "supply",
-    "expected",
-    "on_sale",
-    "manufacturer_contact",
-    "subtitle",
-    "series",
-    "volume",
-    "translator",
-    "illustrator",
-    "edition",
-];
+/// The number of [`COLUMNS`] by which an export is recognised. It has `units` only on request, and staff may delete the later ones.
+const EXPORT_COLUMNS: usize = 14;
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
 ///
@@ -366,11 +348,9 @@ fn by_usual_names(header: &[String], availability: Option<usize>) -> Result<Colu
     let last: Vec<usize> = last_columns(header).into_iter().map(|(_, place)| place).collect();
     let named = || (0..header.len()).filter(|place| !folded(&header[*place]).is_empty() && !last.contains(place));
     // Only a file with our own names has our ids. Other systems number their books too.
-    let is_export = COLUMNS
-        .iter()
-        .all(|ours| OPTIONAL_IN_EXPORTS.contains(ours) || header.iter().any(|name| own(name) == Some(ours)));
-    let is_ours =
-        is_export || named().all(|place| own(&header[place]).is_some_and(|ours| !LATER_COLUMNS.contains(&ours)));
+    let has_column = |ours: &&str| *ours == "units" || header.iter().any(|name| own(name) == Some(ours));
+    let is_export = COLUMNS[..EXPORT_COLUMNS].iter().all(has_column);
+    let is_ours = is_export || named().all(|place| own(&header[place]).is_some());
     let mut found: BTreeMap<&'static str, Vec<(usize, usize)>> = BTreeMap::new();
     let (mut unknown, mut has_foreign_id) = (Vec::new(), false);
     for place in named() {
@@ -385,7 +365,6 @@ fn by_usual_names(header: &[String], availability: Option<usize>) -> Result<Colu
         places.sort_unstable();
         if let [(first, place), (second, _), ..] = places.as_slice()
             && first == second
-            && !LATER_COLUMNS.contains(&ours)
         {
             return Err(ColumnError::Duplicate(header[*place].trim().to_string()).into());
         }
@@ -503,7 +482,7 @@ mod tests {
         assert_eq!(found.cells, Places::from_iter([("title", vec![0]), ("isbn", vec![1]), ("price", vec![3])]));
         assert_eq!(found.ignored, ["Electronic ISBN", "Remarks"]);
         assert!(columns("", &[&COLUMNS[..], &["Remarks"]].concat()).expect("an export").has("id"));
-        assert!(columns("", &[&COLUMNS[..14], &["Remarks"]].concat()).expect("an older export").has("id"));
+        assert!(columns("", &[&COLUMNS[..14], &["Remarks"]].concat()).expect("a shortened export").has("id"));
     }
 
     #[test]

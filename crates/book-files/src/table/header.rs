@@ -1,94 +1,95 @@
-//! Finds the delimiter of a file, and the row that names the columns: below a title or `sep=;`, if there is one.
+//! Opens a table of books at its header.
 
-use super::columns::Mapping;
-use super::delimited::Delimited;
-use crate::source::{Rating, Row};
+use super::columns::{self, Mapping};
+use super::names;
+use crate::source::{Content, HeaderRule, Row, Rows};
+use crate::values::{self, DateOrder};
+use crate::{BadRow, ReadOptions};
+use domain::message::{FileError, WorkbookError};
+use wire::import::FileColumn;
 
-/// Maximum bytes at the beginning of a file in which the header is searched.
-pub(super) const MAX_HEAD: usize = 64 * 1024;
-/// Maximum rows in which the header is searched.
-pub(crate) const MAX_ROWS: usize = 30;
-/// The delimiters, the usual one first.
-pub(crate) const DELIMITERS: [u8; 4] = *b",;\t|";
+/// Maximum characters of a sample.
+const MAX_SAMPLE: usize = 60;
 
-/// The header among the first rows of a file.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Header {
-    /// The number of rows above it.
-    pub(super) above: usize,
-    pub(super) row: Row,
+impl HeaderRule for Mapping {
+    /// A single known name is not enough: it may also occur in a title row. Without more, the first row is the header.
+    fn rate(&self, row: &[String]) -> Option<(usize, usize)> {
+        let known = self.recognised(row);
+        Some((if known < 2 { 0 } else { known }, 0))
+    }
+
+    /// A sheet with three known names has the books even if its other columns have to be mapped.
+    fn is_clear(&self, header: &[String]) -> bool {
+        self.recognised(header) >= 3 || self.columns(header, false).is_ok()
+    }
 }
 
-impl Header {
+/// A table whose header has been read.
+pub(crate) struct Opened {
+    /// The line of the header.
+    pub(super) line: u64,
     /// The names of the columns.
-    pub(super) fn names(&self) -> Vec<String> {
-        self.row.cells.iter().map(|name| name.trim().to_owned()).collect()
+    pub(super) names: Vec<String>,
+    pub(super) rows: Rows,
+    /// Whether it lists a till's sales, whose quantities would be taken for the copies in stock.
+    pub(super) is_from_till: bool,
+}
+
+impl Opened {
+    /// Finds the header.
+    ///
+    /// # Errors
+    /// If the file is empty, or can't be read.
+    pub(crate) fn new(content: Content, mapping: &Mapping) -> Result<Self, BadRow> {
+        let (header, rows) = Rows::open(content, mapping)?;
+        let Some(header) = header else {
+            let reason = if rows.is_text() { FileError::Empty.into() } else { WorkbookError::Empty.into() };
+            return Err(BadRow::of_file(reason));
+        };
+        let names: Vec<String> = header.cells.iter().map(|name| name.trim().to_owned()).collect();
+        let is_from_till = crate::till_file::is_from_till(&names, &full_samples(&rows));
+        Ok(Self { line: header.line, names, rows, is_from_till })
     }
 
-    /// Whether the table lists a till's sales. `rows` are its first ones, of which a total has too few cells to count.
-    pub(super) fn is_from_till(&self, rows: impl Iterator<Item = Row>) -> bool {
-        let filled = |row: &Row| row.cells.iter().filter(|cell| !cell.trim().is_empty()).count();
-        let rows: Vec<Row> = rows.collect();
-        let most = rows.iter().map(filled).max().unwrap_or(0);
-        let rows: Vec<Row> = rows.into_iter().filter(|row| 2 * filled(row) > most).collect();
-        crate::till_file::is_from_till(&self.names(), &rows)
-    }
-}
-
-/// Finds the delimiter and the header in the beginning of a text.
-pub(super) fn in_text(head: &[u8], mapping: &Mapping) -> Option<(u8, Header)> {
-    let found = DELIMITERS.into_iter().filter_map(|delimiter| {
-        let mut rows = Delimited::new(head, delimiter);
-        let rows: Vec<Row> = std::iter::from_fn(|| rows.next().ok().flatten()).take(MAX_ROWS).collect();
-        let (recognised, header) = best(&rows, mapping)?;
-        Some(((recognised, header.row.cells.len()), (delimiter, header)))
-    });
-    // On a tie, the first delimiter wins.
-    found.reduce(|best, other| if other.0 > best.0 { other } else { best }).map(|(_, found)| found)
-}
-
-/// Finds the header among the first rows of a workbook.
-pub(super) fn in_rows(rows: &[Row], mapping: &Mapping) -> Option<Header> {
-    best(rows, mapping).map(|(_, header)| header)
-}
-
-/// Rates a sheet by its first rows. One with three known names has the books even if its other columns have to be mapped.
-pub(super) fn rate(rows: &[Row], mapping: &Mapping) -> Rating {
-    let Some((recognised, header)) = best(rows, mapping) else { return Rating::Unclear(0, 0) };
-    if recognised >= 3 || mapping.columns(&header.names(), false).is_ok() {
-        Rating::Clear
-    } else {
-        Rating::Unclear(recognised, header.row.cells.len())
-    }
-}
-
-/// The row with the most known names, or else the first one with a text.
-fn best(rows: &[Row], mapping: &Mapping) -> Option<(usize, Header)> {
-    let filled = rows.iter().enumerate().filter(|(_, row)| row.cells.iter().any(|cell| !cell.trim().is_empty()));
-    let rated = filled.map(|(above, row)| (mapping.recognised(&row.cells), above, row));
-    // A single known name is not enough: it may also occur in a title row.
-    let rated = rated.map(|(recognised, above, row)| (if recognised < 2 { 0 } else { recognised }, above, row));
-    let best = rated.reduce(|best, other| if other.0 > best.0 { other } else { best });
-    best.map(|(recognised, above, row)| (recognised, Header { above, row: row.clone() }))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_header_is_found_below_titles_with_any_delimiter() {
-        for (head, delimiter, line) in [
-            ("isbn,title\n1,2\n", b',', 1),
-            ("isbn;title;price\n1;a, b, c;2\n", b';', 1),
-            ("Stock, of 1 May;;\n;;\nisbn;title;price\n", b';', 3),
-            ("sep=|\nisbn|title|price\n", b'|', 2),
-            ("\n\nISBN13\tTitel\tPreis\n", b'\t', 3),
-            ("a;b;c\n1;2;3\n", b';', 1),
-        ] {
-            let (found, header) = in_text(head.as_bytes(), &Mapping::default()).expect("a header");
-            assert_eq!((found, header.row.line), (delimiter, line), "{head}");
+    /// The names of the columns, with a sample of each, and ours where the name is known. Those by which an export groups and
+    /// hides its products are left out, because they can't be changed.
+    pub(crate) fn columns(mut self, reading: &ReadOptions) -> Vec<FileColumn> {
+        let names = self.names;
+        if self.is_from_till {
+            return Vec::new();
         }
-        assert_eq!(in_text(b"\n \n", &Mapping::default()), None);
+        let availability = names::availability_place(&names).filter(|_| reading.is_supplier_list);
+        let export = reading.mapping.columns(&names, false).ok().filter(|columns| columns.system.is_some());
+        let ours = |place, name| match (&export, names::usual(name)) {
+            (Some(export), _) => {
+                let is_free = export.uses_of(place).all(|used| used == "variant");
+                export.uses_of(place).filter_map(names::own).min().or(is_free.then_some(""))
+            }
+            (None, Some((ours, _))) if ours != "id" => Some(ours),
+            (None, _) => Some(if availability == Some(place) { columns::AVAILABILITY } else { "" }),
+        };
+        let next = self.rows.next().ok().flatten().unwrap_or_default();
+        let with_name = names.iter().enumerate().filter(|(_, name)| !name.is_empty());
+        let columns = with_name.filter_map(|(place, name)| {
+            let sample = next.cells.get(place).map_or_default(|cell| cell.chars().take(MAX_SAMPLE).collect());
+            Some(FileColumn { name: name.clone(), sample, ours: ours(place, name.as_str())?.to_owned() })
+        });
+        columns.collect()
     }
+
+    /// Reads all dates, and returns their order of day and month if they agree on one.
+    pub(crate) fn date_order(mut self, reading: &ReadOptions) -> Option<DateOrder> {
+        let columns = reading.mapping.columns(&self.names, reading.is_supplier_list).ok()?;
+        let places =
+            ["published", "expected", "on_sale", "sale_from", "sale_until"].map(|ours| columns.places(ours)).concat();
+        let rows = std::iter::from_fn(|| self.rows.next().ok().flatten());
+        values::common_order(rows.flat_map(|row| places.iter().filter_map(move |place| row.cells.get(*place).cloned())))
+    }
+}
+
+/// Returns the first rows, except for those with as few cells as a total has.
+fn full_samples(rows: &Rows) -> Vec<Row> {
+    let filled = |row: &Row| row.cells.iter().filter(|cell| !cell.trim().is_empty()).count();
+    let most = rows.samples().map(filled).max().unwrap_or(0);
+    rows.samples().filter(|row| 2 * filled(row) > most).cloned().collect()
 }

@@ -1,6 +1,6 @@
 //! Names that files commonly have for the columns of books.
 
-use super::columns::{COLUMNS, COVER, LATER_COLUMNS};
+use super::columns::{COLUMNS, COVER};
 
 /// The names, by our column, in lower case and without anything but letters and digits. Of several columns, the first name
 /// here counts.
@@ -283,7 +283,7 @@ pub(super) fn likely(name: &str, lacks: impl Fn(&str) -> bool) -> Option<&'stati
     let name = folded(name);
     let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
     // In other shops, "On sale" marks a reduced price.
-    let is_guessed = |ours: &str| ours.len() > 4 && ours != "on_sale" && !LATER_COLUMNS.contains(&ours);
+    let is_guessed = |ours: &str| ours.len() > 4 && ours != "on_sale";
     let is_typing_error = |ours: &&str| is_guessed(ours) && lacks(ours) && strsim::osa_distance(ours, &name) == 1;
     match () {
         () if has(&["isbn"]) && lacks("isbn") && lacks("sku") => Some("isbn"),

@@ -202,9 +202,9 @@ pub(super) fn identify(book: &mut FiledBook, row: &Row, columns: &Columns, attri
     }
     if let (None, Some(isbn)) = (fields.isbn, attributes.isbn()) {
         fields.isbn = Some(isbn);
-        // Earlier releases read no ISBN here, and stored such a book by the system's id.
+        // An import from before the product got this attribute has stored the book by the system's id.
         let is_enough = !fields.is_used() && !attributes.has_shared_isbn();
-        book.former_sku = fields.sku.take_if(|sku| is_enough && is_system_number(sku)).or(book.former_sku.take());
+        book.former_sku = fields.sku.take_if(|sku| is_enough && is_system_number(sku)).or(book.other_sku.take());
     }
 }
 

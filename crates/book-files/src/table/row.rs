@@ -128,6 +128,7 @@ impl<'a> Row<'a> {
         let cover =
             self.optional("cover", |text| optional::short(text.split(", http").next().unwrap_or(text), MAX_PLACE));
         let units = self.units()?;
+        // Matching it without its apostrophe alone would add a book that is stored with one a second time.
         let former_sku = self.sku_after_apostrophe().map(|_| markup::line_of(self.get("sku")));
         Ok(FiledBook { id, fields, units, cover, former_sku, ..FiledBook::default() })
     }

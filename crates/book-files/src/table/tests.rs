@@ -149,7 +149,35 @@ fn no_two_books_share_a_number_and_copies_of_one_add_up() {
 fn the_encoding_is_decided_once_and_reported() {
     let read = read_with(b"sku;title;price\r\n1;\x84Der linke Fu\xdf\x93;9,50\r\n", &ReadOptions::default());
     assert_eq!(read.books[0].fields.title.as_deref(), Some("„Der linke Fuß“"));
-    assert!(read.notes[0].starts_with("Read as Windows-1252. "), "{:?}", read.notes);
+    assert!(read.notes[0].starts_with("Read as Windows-1252 („Der, Fuß“). "), "{:?}", read.notes);
+}
+
+#[test]
+fn excels_files_give_the_same_books_as_a_clean_one() {
+    let fields = |read: Read| read.books.into_iter().map(|book| book.fields).collect::<Vec<_>>();
+    let clean = fields(read_as("sku,title,price\n1,\"Größe, Maß\",9.50\n2,Café,3\n", ""));
+    assert_eq!(clean.len(), 2);
+    for start in ["Stock, of 1 May;;\r\n;;\r\n", "sep=;\r\n", "\r\n"] {
+        let saved = format!("{start}SKU;Titel;Preis\r\n1;Größe, Maß;9,50\r\n;;\r\n2;Café;3\r\n;;\r\n");
+        let western = encoding_rs::WINDOWS_1252.encode(&saved).0.into_owned();
+        let unicode = format!("\u{feff}{}", saved.replace(';', "\t"));
+        for file in [western, unicode.encode_utf16().flat_map(u16::to_le_bytes).collect()] {
+            assert_eq!(fields(read_with(file, &ReadOptions::default())), clean, "{start}");
+        }
+    }
+}
+
+#[test]
+fn a_file_in_mixed_encodings_is_refused_at_its_first_other_line() {
+    let (utf_8, western) = ("A,Größe,9\r\n".as_bytes(), &b"B,Caf\xe9,9\r\n"[..]);
+    let blank = b",,\r\n".repeat(20_000);
+    for (rows, line) in [([utf_8, b"", western], 3), ([western, &blank, utf_8], 2), ([utf_8, &blank, western], 20_003)]
+    {
+        let Read { bad, .. } =
+            read_with([&b"sku,title,price\r\n"[..], &rows.concat()].concat(), &ReadOptions::default());
+        let reason = domain::message::FileError::WrongEncoding("UTF-8".into()).into();
+        assert_eq!(bad, [BadRow { at: Position::Line(line), field: None, reason, ends_file: true }]);
+    }
 }
 
 #[test]

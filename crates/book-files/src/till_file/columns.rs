@@ -4,6 +4,7 @@ use super::systems::System;
 use super::times::time_of_day;
 use crate::plain_table::{cell, position, words};
 use crate::source::Row;
+use jiff::civil::Time;
 use serde::{Deserialize, Serialize};
 
 /// The fewest columns that make a table of sales: receipt, date, code, quantity and price.
@@ -145,7 +146,7 @@ fn has_times(header: &[String], rows: &[Row]) -> bool {
         let first =
             times.next().flatten().filter(|_| rows.iter().all(|row| time_of_day(&cell(row, Some(place))).is_some()));
         // A database writes midnight for a day, and the time of the export into all its rows.
-        first.is_some_and(|first| first != [0; 3] && (rows.len() < 10 || times.any(|time| time != Some(first))))
+        first.is_some_and(|first| first != Time::MIN && (rows.len() < 10 || times.any(|time| time != Some(first))))
     };
     header.iter().enumerate().any(|(place, name)| !is_about_record(name) && has_time(place))
 }

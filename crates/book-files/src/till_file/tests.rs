@@ -9,7 +9,7 @@ const HEADER: &str = "Receipt,Date,ISBN,Qty,Price\n";
 const NOW_MS: u64 = 1_801_440_000_000;
 
 fn read_with(text: &str, is_tax_added: bool) -> TillLines {
-    let table = TillTable::read(text.as_bytes()).expect("a table");
+    let table = TillTable::read(text.as_bytes(), None).expect("a table");
     let columns = table.likely_columns(is_tax_added);
     let zone: Zone = "Europe/Berlin".parse().expect("a zone");
     let date_order = Some(DateOrder::DayFirst);

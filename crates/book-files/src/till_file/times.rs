@@ -3,8 +3,15 @@
 use super::{DateEvidence, DateOrder};
 use crate::values::dates::{common_order, written};
 use domain::calendar::{Date, Zone, parse_day};
+use jiff::SignedDuration;
+use jiff::civil::Time;
+use jiff::fmt::strtime::BrokenDownTime;
+use jiff::tz::Offset;
 
 const DAY_SECONDS: f64 = 86_400.0;
+/// The forms of a time of day without its blanks, the longer ones first.
+const CLOCK_FORMATS: [&str; 7] = ["%I:%M:%S%.f%p", "%I:%M%p", "%I.%M%p", "%H:%M:%S%.f", "%H:%M", "%H.%M.%S", "%H.%M"];
+const OFFSET_FORMATS: [&str; 2] = ["%z", "%:::z"];
 
 /// When a sale happened: its day as the file names it, and its first and last possible moment in Unix milliseconds.
 pub(super) struct RowTime {
@@ -22,26 +29,25 @@ pub fn parse_moment(text: &str, zone: &Zone) -> Option<u64> {
 pub(super) fn read(date: &str, time: &str, order: Option<DateOrder>, zone: &Zone) -> Option<RowTime> {
     let (date, own_time) = split(date);
     let day = read_day(&date, order)?;
-    // A workbook gives a time of day an arbitrary date.
-    let time = if time.is_empty() { own_time } else { time_alone(time) };
+    let time = if time.is_empty() { &own_time } else { time };
     if time.is_empty() {
         return Some(RowTime { day, at_ms: zone.start_ms(day), until_ms: zone.end_ms(day).checked_sub(1)? });
     }
-    let at_ms = match read_clock(&time)? {
-        (clock, None) => zone.moment_ms(day, clock)?,
-        (clock, Some(offset_minutes)) => {
-            Zone::UTC.moment_ms(day, clock)?.checked_add_signed(-offset_minutes * 60_000)?
-        }
+    let (clock, offset) = read_time(time)?;
+    let clock = [clock.hour(), clock.minute(), clock.second()];
+    let at_ms = match offset {
+        None => zone.moment_ms(day, clock)?,
+        Some(offset) => Zone::UTC.moment_ms(day, clock)?.checked_sub_signed(i64::from(offset.seconds()) * 1000)?,
     };
     // The seconds may be missing.
     Some(RowTime { day, at_ms, until_ms: at_ms - at_ms % 60_000 + 59_999 })
 }
 
-/// Returns hour, minute and second, if a cell has only a time, or a date and a time.
-pub(super) fn time_of_day(cell: &str) -> Option<[i8; 3]> {
+/// Returns the time of day, if a cell has only a time, or a date and a time.
+pub(super) fn time_of_day(cell: &str) -> Option<Time> {
     let (date, time) = Some(cell).filter(|cell| cell.contains(':')).map(split)?;
     let is_date = read_day(&date, Some(DateOrder::DayFirst)).is_some() || cell.starts_with(&time) && time.len() <= 11;
-    read_clock(&time).map(|(clock, _)| clock).filter(|[hour, ..]| is_date && *hour < 24)
+    read_clock(&time).map(|(clock, _)| clock).filter(|_| is_date)
 }
 
 /// Reads the day in a cell, and ignores its time. `evidence` is that of the cell's column.
@@ -73,7 +79,7 @@ fn split(cell: &str) -> (String, String) {
     if let Some((days, part)) = cell.split_once(['.', ',']).filter(|(days, _)| days.len() == 5)
         && days.parse::<u32>().is_ok()
     {
-        return (days.into(), time_alone(&format!("0.{part}")));
+        return (days.into(), format!("0.{part}"));
     }
     let start =
         cell.find(':').map(|colon| cell[..colon].trim_end_matches(|letter: char| letter.is_ascii_digit()).len());
@@ -92,39 +98,32 @@ fn split(cell: &str) -> (String, String) {
     }
 }
 
-/// Returns a time of day with colons. It may have come as `PT09H05M00S`, as a part of a day, or after a date.
-fn time_alone(cell: &str) -> String {
-    if let Some(duration) = cell.strip_prefix("PT") {
-        return duration.trim_end_matches('S').replace(['H', 'M'], ":");
-    }
+/// Reads a time of day, which may also come as `PT09H05M00S` or as a part of a day.
+fn read_time(cell: &str) -> Option<(Time, Option<Offset>)> {
     let is_days = |days: &f64| (0.0..1.0).contains(days) || (10_000.0..100_000.0).contains(days) && days.fract() > 0.0;
-    if let Some(days) = cell.replace(',', ".").parse::<f64>().ok().filter(is_days) {
-        let seconds = (days.fract() * DAY_SECONDS).round().min(DAY_SECONDS - 1.0);
-        return format!("{}:{}:{}", (seconds / 3600.0).floor(), (seconds / 60.0).floor() % 60.0, seconds % 60.0);
-    }
-    if cell.contains(':') { split(cell).1 } else { cell.replace('.', ":") }
+    let since_midnight = match cell.replace(',', ".").parse().ok().filter(is_days) {
+        Some(days) => SignedDuration::from_secs_f64((days.fract() * DAY_SECONDS).round().min(DAY_SECONDS - 1.0)),
+        None if cell.starts_with("PT") => cell.parse().ok()?,
+        // A workbook gives a time of day an arbitrary date.
+        None if cell.contains(':') => return read_clock(&split(cell).1),
+        None => return read_clock(cell),
+    };
+    Some((Time::MIN.checked_add(since_midnight).ok()?, None))
 }
 
-/// Reads `14:05`, `2:05:30 PM` and `14:05:30.120+01:00`. Returns hour, minute and second, and the minutes ahead of UTC if it names them.
-fn read_clock(time: &str) -> Option<([i8; 3], Option<i64>)> {
-    let end = time.find(|letter: char| !letter.is_ascii_digit() && !":.".contains(letter)).unwrap_or(time.len());
-    let mut numbers = time[..end].split([':', '.']).map(|number| number.parse::<i8>().ok());
-    let (mut hour, minute, second) = (numbers.next()??, numbers.next()??, numbers.next().unwrap_or(Some(0))?);
-    let rest = time[end..].to_lowercase().replace(|letter: char| letter.is_whitespace() || letter == '.', "");
-    let mut rest = rest.as_str();
-    for (half, hours) in [("am", 0), ("pm", 12)] {
-        if let Some(after) = rest.strip_prefix(half).filter(|_| hour <= 12) {
-            (hour, rest) = (hour % 12 + hours, after);
-        }
-    }
+/// Reads `14:05`, `2:05:30 p.m.` and `14:05:30.120+01:00`, with the offset from UTC if the text names one.
+fn read_clock(text: &str) -> Option<(Time, Option<Offset>)> {
+    let text = text.to_uppercase().replace(char::is_whitespace, "").replace(".M.", "M");
+    let (clock, length) = CLOCK_FORMATS.iter().find_map(|format| BrokenDownTime::parse_prefix(format, &text).ok())?;
+    let rest = &text[length..];
     let offset = match rest.find(['+', '-']) {
         Some(sign) => {
-            let digits = format!("{:0<4}", rest[sign + 1..].replace(':', "")).parse::<i16>().ok()?;
-            let minutes = i64::from(digits / 100 * 60 + digits % 100);
-            Some(if rest[sign..].starts_with('-') { -minutes } else { minutes })
+            OFFSET_FORMATS.iter().find_map(|format| BrokenDownTime::parse(format, &rest[sign..]).ok())?.offset()
         }
+        None if ["Z", "UTC"].contains(&rest) => Some(Offset::UTC),
         // Any other word, such as `EST` or `Uhr`, goes with the shop's own time.
-        None => ["z", "utc"].contains(&rest).then_some(0),
+        None if rest.chars().all(|letter| letter.is_alphabetic() || "().".contains(letter)) => None,
+        None => return None,
     };
-    Some(([hour, minute, second], offset))
+    Some((clock.to_time().ok()?, offset))
 }

@@ -1,9 +1,13 @@
 //! Dates as people write them.
 
 use domain::Published;
+use domain::calendar::{Date, add_days};
 use serde::{Deserialize, Serialize};
 
-/// The first letters of the months in the languages of western Europe, without accents.
+/// The day from which spreadsheets count. Their 1 is the first day of 1900, but their calendar has a day too many in that year.
+const SERIAL_EPOCH: Date = jiff::civil::date(1899, 12, 30);
+
+/// The first letters of the months in the languages of western Europe, without accents. `jiff` knows only the English names.
 const MONTHS: [&[&str]; 12] = [
     &["jan", "ene", "gen"],
     &["feb", "fev"],
@@ -57,7 +61,9 @@ fn parts(text: &str) -> Vec<&str> {
 /// and month could be swapped, such as `05/06/2025`, needs the `order` of its file.
 pub(crate) fn written(text: &str, order: impl FnOnce() -> Option<DateOrder>) -> Option<Published> {
     match parts(text).as_slice() {
-        [serial] if serial.len() == 5 => of_serial(number_of_days(serial)?),
+        [serial] if serial.len() == 5 => {
+            published(add_days(SERIAL_EPOCH, serial.parse().ok().filter(|days| *days >= 10_000)?))
+        }
         [all] if all.len() == 8 && all.is_ascii() => date(&all[..4], number(&all[4..6])?, number(&all[6..])?),
         [year, month, day] if year.len() == 4 => date(year, month_of(month)?, number(day)?),
         [day, month, year] if month_name(month).is_some() => date(year, month_name(month)?, number(day)?),
@@ -75,16 +81,8 @@ pub(crate) fn written(text: &str, order: impl FnOnce() -> Option<DateOrder>) -> 
     }
 }
 
-fn number_of_days(text: &str) -> Option<i64> {
-    text.parse().ok().filter(|days| *days >= 10_000)
-}
-
-/// The date that a spreadsheet stores as this number of days: 1 is the first day of 1900, and its calendar has a day too many in
-/// that year.
-fn of_serial(days: i64) -> Option<Published> {
-    let first = time::Date::from_calendar_date(1899, time::Month::December, 30).ok()?;
-    let day = first.checked_add(time::Duration::days(days))?;
-    Published::new(day.year().try_into().ok()?, day.month().into(), day.day()).ok()
+pub(crate) fn published(day: Date) -> Option<Published> {
+    Published::new(day.year().try_into().ok()?, day.month().try_into().ok()?, day.day().try_into().ok()?).ok()
 }
 
 fn number(text: &str) -> Option<u8> {

@@ -163,7 +163,7 @@ mod tests {
     use text::ENGLISH;
 
     fn table(file: &str) -> Result<ZipRates, Vec<(u64, String)>> {
-        let table = PlainTable::with_columns(file.as_bytes(), COLUMNS, 20).expect("a table");
+        let table = PlainTable::with_columns(file.as_bytes(), None, COLUMNS, 20).expect("a table");
         read(&table.rows(table.places(COLUMNS), &RowFilter::default()), ENGLISH)
     }
 

@@ -15,6 +15,7 @@ use actix_web::web::block;
 use askama::Template;
 use book_files::plain_table::Subject;
 use book_files::till_file::{TillColumns, TillTable, parse_moment};
+use domain::customer::Country;
 use domain::{MINUTE_MS, Problem};
 use serve::clock;
 use shop::till::{FileChoices, Tally, TillFile, Unclear};
@@ -70,13 +71,13 @@ struct TillUpload {
 }
 
 impl TillUpload {
-    fn from_file(texts: Texts, file: &[u8]) -> Result<Self, String> {
-        let table = TillTable::read(file).map_err(|error| wording::table_error(texts, &error))?;
+    fn from_file(texts: Texts, file: &[u8], country: Option<Country>) -> Result<Self, String> {
+        let table = TillTable::read(file, country).map_err(|error| wording::table_error(texts, &error))?;
         Ok(Self { packed: pack(file), table })
     }
 
-    fn from_field(packed: String) -> Option<Self> {
-        Some(Self { table: TillTable::read(&unpack(packed.as_bytes())?).ok()?, packed })
+    fn from_field(packed: String, country: Option<Country>) -> Option<Self> {
+        Some(Self { table: TillTable::read(&unpack(packed.as_bytes())?, country).ok()?, packed })
     }
 }
 
@@ -84,8 +85,9 @@ pub(crate) async fn upload(SellerUpload(desk, mut form): SellerUpload) -> PageRe
     let texts = desk.texts;
     let upload = match form.read_file(MAX_FILE_BYTES, texts.parcels().empty_file()).await {
         Ok(file) => {
-            let upload =
-                block(move || TillUpload::from_file(texts, &file)).await.unwrap_or_else(|error| Err(error.to_string()));
+            let country = desk.settings().country();
+            let upload = block(move || TillUpload::from_file(texts, &file, country)).await;
+            let upload = upload.unwrap_or_else(|error| Err(error.to_string()));
             upload.map_err(|message| (StatusCode::UNPROCESSABLE_ENTITY, message))
         }
         Err(refusal) => Err(refusal),
@@ -105,7 +107,8 @@ pub(crate) async fn submit(SellerForm(desk, mut values): SellerForm<Values>) -> 
         values.remove(BEGIN);
     }
     let packed = values.remove("file").unwrap_or_default();
-    let Ok(Some(upload)) = block(move || TillUpload::from_field(packed)).await else {
+    let country = desk.settings().country();
+    let Ok(Some(upload)) = block(move || TillUpload::from_field(packed, country)).await else {
         let notice = Notice::refusal(desk.texts.desk_till().upload_again());
         return till_page(&desk, StatusCode::UNPROCESSABLE_ENTITY, notice.into()).await;
     };

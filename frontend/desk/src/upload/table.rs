@@ -14,6 +14,7 @@ use book_files::plain_table::{MAX_TEXT_MEGABYTES, RowAnswers, RowFilter, Subject
 use book_files::{ColumnNames, PlainTable, TableError, TableRow};
 use domain::Problem;
 use domain::calendar::Date;
+use domain::customer::Country;
 use domain::till::MAX_FILE_BYTES;
 use flate2::Compression;
 use flate2::read::{ZlibDecoder, ZlibEncoder};
@@ -98,7 +99,8 @@ impl<const N: usize> TableUpload<N> {
             Ok(received) => received,
             Err(refusal) => return Ok(Err(refusal)),
         };
-        let read = block(move || self.read_table(texts, &file, today)).await;
+        let country = desk.settings().country();
+        let read = block(move || self.read_table(texts, &file, country, today)).await;
         let (ReadTable { table, mut filter, packed }, places) =
             match read.unwrap_or_else(|error| Err(texts.parcels().unreadable(error))) {
                 Ok(read) => read,
@@ -114,8 +116,14 @@ impl<const N: usize> TableUpload<N> {
         Ok(Ok((table.rows(places, &filter), ReadingForm { path, token, packed, questions, is_settled })))
     }
 
-    fn read_table(&self, texts: Texts, file: &[u8], today: Date) -> Result<(ReadTable, [Option<usize>; N]), String> {
-        let table = PlainTable::with_columns(file, self.columns, self.max_rows);
+    fn read_table(
+        &self,
+        texts: Texts,
+        file: &[u8],
+        country: Option<Country>,
+        today: Date,
+    ) -> Result<(ReadTable, [Option<usize>; N]), String> {
+        let table = PlainTable::with_columns(file, country, self.columns, self.max_rows);
         let table = table.map_err(|error| explain(texts, &error, self.no_header))?;
         if table.is_empty() {
             return Err(self.no_rows.into());

@@ -1,10 +1,11 @@
-//! Streams the cells of an OpenDocument spreadsheet. The reader that is used for Excel would load each sheet as a rectangle, so
-//! one far or repeated cell would take gigabytes.
+//! Streams the cells of an OpenDocument spreadsheet. `calamine` would load each sheet as a rectangle, so that one far or repeated
+//! cell takes gigabytes, and it would drop the currency of a cell.
 
 use super::budget::{MAX_DEPTH, MAX_UNPACKED, Xml, check_unpacked, xml, xml_error};
-use super::sheets::{MAX_COLUMNS, Sheets, Stop, Value};
+use super::sheets::{Sheets, Stop, Value};
 use super::{Input, damaged, too_large, unreadable};
-use crate::entities;
+use crate::markup;
+use crate::source::MAX_COLUMNS;
 use domain::message::WorkbookError;
 use quick_xml::XmlVersion;
 use quick_xml::events::{BytesStart, Event};
@@ -132,7 +133,7 @@ impl<R: Read> Document<R> {
             let end = column.saturating_add(count(&cell, "number-columns-repeated"));
             if !value.is_empty() {
                 is_filled = true;
-                (column..end.min(MAX_COLUMNS)).try_for_each(|column| sheets.add((row, column), &value))?;
+                (column..end).take(MAX_COLUMNS + 1).try_for_each(|column| sheets.add((row, column), &value))?;
             }
             column = end;
         }
@@ -163,9 +164,7 @@ impl<R: Read> Document<R> {
                 Event::Text(piece) => text.push_str(&piece),
                 Event::CData(piece) => text.push_str(&piece),
                 Event::GeneralRef(name) => {
-                    text.push_str(
-                        &entities::resolve(&name).ok_or_else(|| damaged(WorkbookError::UnknownEntity.into()))?,
-                    );
+                    text.push_str(&markup::entity(&name).ok_or_else(|| damaged(WorkbookError::UnknownEntity.into()))?);
                 }
                 _ => (),
             }

@@ -1,13 +1,11 @@
 //! Collects the cells of a workbook into rows, limits them, and chooses the sheet that has the books.
 
-use super::super::Row;
 use super::super::worker::{Closed, Outlet, Worker};
+use super::super::{MAX_COLUMNS, Row};
 use super::too_large;
-use domain::message::{Message, ReadingNote, WorkbookError};
+use domain::message::{FileError, Message, Position, ReadingNote, WorkbookError};
 use std::borrow::Cow;
 
-/// Maximum columns. Cells further to the right are ignored.
-pub(super) const MAX_COLUMNS: u32 = 1000;
 /// Maximum bytes of the texts of a row. About a hundred rows are in memory at a time.
 const MAX_ROW_BYTES: usize = 512 << 10;
 /// Maximum cells of a workbook, with the empty ones before the last of a row, and maximum bytes of their texts.
@@ -105,12 +103,13 @@ impl Sheet {
         Self { worker, name: String::new(), others: Vec::new() }
     }
 
-    /// Returns the next row that is not empty; `None` at the end.
+    /// Returns the next row that is not blank; `None` at the end.
     pub(crate) fn next(&mut self) -> Result<Option<Row>, Message> {
         loop {
             match self.worker.next()? {
                 Some(Output::Choice(name)) => self.name = name,
                 Some(Output::Other(name)) => self.others.push(format!("{name:?}")),
+                Some(Output::Row(row)) if row.cells.iter().all(|cell| cell.trim().is_empty()) => (),
                 Some(Output::Row(row)) => return Ok(Some(row)),
                 None => return Ok(None),
             }
@@ -138,7 +137,7 @@ enum State {
     /// Its first rows are collected.
     Rating(Candidate),
     /// It has the books.
-    ReadOptions,
+    Reading,
     /// It has no books, and the next one may have them.
     Skipping,
     /// An earlier one had the books.
@@ -177,7 +176,7 @@ impl Sheets<'_> {
         }
         let name = name.chars().take(MAX_NAME).collect();
         match self.state {
-            State::ReadOptions | State::Done => {
+            State::Reading | State::Done => {
                 self.state = State::Done;
                 self.to.send(Output::Other(name))?;
             }
@@ -188,7 +187,7 @@ impl Sheets<'_> {
 
     /// Whether the further cells of the current sheet are needed.
     pub(super) fn wants_cells(&self) -> bool {
-        matches!(self.state, State::Rating(_) | State::ReadOptions)
+        matches!(self.state, State::Rating(_) | State::Reading)
     }
 
     /// Adds the cell at this row and column, both from 0.
@@ -198,14 +197,18 @@ impl Sheets<'_> {
             self.end_row()?;
             self.row.line = line;
         }
-        if value.is_empty() || column >= MAX_COLUMNS || !self.wants_cells() {
+        if value.is_empty() || !self.wants_cells() {
             return Ok(());
+        }
+        let column = column as usize;
+        if column >= MAX_COLUMNS {
+            let reason = FileError::TooManyColumns(MAX_COLUMNS).into();
+            return Err(Stop::Error(Message::at(&Position::Line(line), reason)));
         }
         self.row_bytes += value.text.len();
         if self.row_bytes > MAX_ROW_BYTES {
             return Err(too_large(WorkbookError::LongRow(line, MAX_ROW_BYTES >> 10)));
         }
-        let column = column as usize;
         if self.row.cells.len() <= column {
             self.row.cells.resize(column + 1, String::new());
         }
@@ -243,7 +246,7 @@ impl Sheets<'_> {
 
     fn pass_on(&mut self, row: Row) -> Result<(), Stop> {
         match &mut self.state {
-            State::ReadOptions => self.to.send(Output::Row(row))?,
+            State::Reading => self.to.send(Output::Row(row))?,
             State::Rating(candidate) => {
                 candidate.rows.push(row);
                 if candidate.rows.len() >= self.head {
@@ -284,7 +287,7 @@ impl Sheets<'_> {
 
     fn choose_best(&mut self) -> Result<(), Stop> {
         let Some((_, Candidate { name, rows })) = self.best.take() else { return Ok(()) };
-        self.state = State::ReadOptions;
+        self.state = State::Reading;
         self.to.send(Output::Choice(name))?;
         Ok(rows.into_iter().try_for_each(|row| self.to.send(Output::Row(row)))?)
     }

@@ -191,6 +191,13 @@ fn repeated_cells_are_limited_before_they_are_copied() {
 }
 
 #[test]
+fn a_cell_past_the_last_column_is_refused() {
+    let row = ods_row(1, &[ods_book("Emma"), ods_cell(2000, ""), ods_cell(1, "note")].concat());
+    let error = read(&ods(&ods_sheet("S", &row))).concat();
+    assert!(error.starts_with("line 2: ") && error.contains("more than 1000 columns"), "{error}");
+}
+
+#[test]
 fn a_large_shared_text_is_not_copied_into_900_cells() {
     let rows = xlsx_row(&["#"; 900]);
     for (bytes, reason) in

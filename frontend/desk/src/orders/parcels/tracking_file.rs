@@ -123,7 +123,7 @@ mod tests {
     use text::ENGLISH;
 
     fn describe(file: &str) -> Vec<String> {
-        let table = PlainTable::with_columns(file.as_bytes(), COLUMNS, 20).expect("a table");
+        let table = PlainTable::with_columns(file.as_bytes(), None, COLUMNS, 20).expect("a table");
         let places = table.places(COLUMNS);
         let filter = table.row_filter(Subject::Parcels, &places, domain::calendar::Date::MIN);
         let (parcels, faults) = read(&table.rows(places, &filter), ENGLISH);

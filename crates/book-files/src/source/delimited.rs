@@ -1,0 +1,163 @@
+//! Reads the rows of a CSV file with their line numbers.
+//!
+//! The `csv` crate accepts a quote that is never closed, which would hide the rows behind it. So a row of several lines is
+//! compared with its text in the file.
+
+use super::{Broken, MAX_COLUMNS, Row};
+use crate::bad_row::io_message;
+use crate::bounded::Bounded;
+use csv::{ErrorKind, ReaderBuilder, StringRecord};
+use domain::message::{FileError, Message};
+use std::io::{self, BufRead, Read};
+
+pub(super) struct Delimited<R> {
+    reader: csv::Reader<Lines<R>>,
+    record: StringRecord,
+}
+
+impl<R: BufRead> Delimited<R> {
+    pub(super) fn new(input: R, delimiter: u8) -> Self {
+        let lines = Lines { input: Bounded::new(input), text: Vec::new(), lacks_last_end: false, is_over: false };
+        let reader = ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(lines);
+        Self { reader, record: StringRecord::new() }
+    }
+
+    /// Reads the next row that is not blank; `None` at the end of the file.
+    pub(super) fn next(&mut self) -> Result<Option<Row>, Broken> {
+        while let Some(line) = self.read_record()? {
+            if self.record.as_slice().trim().is_empty() {
+                continue;
+            }
+            if self.record.len() > MAX_COLUMNS && self.record.iter().skip(MAX_COLUMNS).any(|cell| !cell.is_empty()) {
+                return Err(Broken { line, reason: FileError::TooManyColumns(MAX_COLUMNS).into() });
+            }
+            let cells = self.record.iter().take(MAX_COLUMNS).map(|cell| self.cell_text(cell)).collect();
+            return Ok(Some(Row { line, cells, whole: !self.reader.get_ref().lacks_last_end, ..Row::default() }));
+        }
+        Ok(None)
+    }
+
+    /// Removes the quotes of a cell that follow a blank, as in `1, "Emma"`. The parser takes those for text.
+    fn cell_text(&self, cell: &str) -> String {
+        let inner = cell.strip_prefix(" \"").and_then(|rest| rest.strip_suffix('"'));
+        let is_verbatim = || memchr::memmem::find(&self.reader.get_ref().text, cell.as_bytes()).is_some();
+        inner.filter(|_| is_verbatim()).map_or_else(|| cell.to_owned(), |inner| inner.replace("\"\"", "\""))
+    }
+
+    /// Reads the next record, and returns the line in which it begins.
+    fn read_record(&mut self) -> Result<Option<u64>, Broken> {
+        let start = self.reader.position().line();
+        self.reader.get_mut().begin_row();
+        let result = self.reader.read_record(&mut self.record);
+        let empty_lines = self.reader.get_ref().text.iter().take_while(|byte| **byte == b'\n').count();
+        let line = start + empty_lines as u64;
+        let has_record = result.map_err(|error| match error.kind() {
+            ErrorKind::Io(error) => Broken { line, reason: io_message(error) },
+            _ => Broken { line, reason: Message::text(error) },
+        })?;
+        if !has_record {
+            return Ok(None);
+        }
+        // Each line has an end, so only an open quote lets a record reach the end of the file.
+        if self.reader.get_ref().is_over {
+            return Err(Broken { line, reason: FileError::OpenQuote.into() });
+        }
+        if self.reader.position().line() > line + 1 && !self.has_closed_quotes() {
+            return Err(Broken { line, reason: FileError::MissingQuote(line).into() });
+        }
+        Ok(Some(line))
+    }
+
+    /// Whether each cell with a line break stands in the file as CSV would write it. Otherwise its closing quote was probably meant
+    /// to open a cell of a later row.
+    fn has_closed_quotes(&self) -> bool {
+        let text = String::from_utf8_lossy(&self.reader.get_ref().text);
+        let cells = self.record.iter().filter(|cell| cell.contains('\n'));
+        let mut quoted = cells.map(|cell| format!("\"{}\"", cell.replace('"', "\"\"")));
+        quoted.try_fold(&*text, |rest, cell| Some(rest.split_once(&cell)?.1)).is_some()
+    }
+}
+
+/// Passes on one line at a time, so that the parser never reads ahead. Each ends with `\n`, by which the parser counts lines.
+struct Lines<R> {
+    input: Bounded<R>,
+    /// What was passed on since the row began.
+    text: Vec<u8>,
+    /// Whether the file has ended in the middle of a line.
+    lacks_last_end: bool,
+    is_over: bool,
+}
+
+impl<R> Lines<R> {
+    fn begin_row(&mut self) {
+        self.text.clear();
+        self.input.next_book();
+    }
+}
+
+impl<R: BufRead> Read for Lines<R> {
+    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
+        let start = self.text.len();
+        let buffer = self.input.fill_buf()?;
+        let buffer = &buffer[..buffer.len().min(into.len())];
+        if let Some(end) = memchr::memchr2(b'\n', b'\r', buffer) {
+            let is_return = buffer[end] == b'\r';
+            self.text.extend_from_slice(&buffer[..end]);
+            self.text.push(b'\n');
+            self.input.consume(end + 1);
+            // An error is reported by the next call, for the line that has it.
+            if is_return && self.input.fill_buf().is_ok_and(|next| next.starts_with(b"\n")) {
+                self.input.consume(1);
+            }
+        } else if !buffer.is_empty() {
+            self.text.extend_from_slice(buffer);
+            self.input.consume(self.text.len() - start);
+        } else if self.text.last().is_some_and(|last| *last != b'\n') {
+            self.text.push(b'\n');
+            self.lacks_last_end = true;
+        } else {
+            self.is_over = true;
+        }
+        (&self.text[start..]).read(into)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(text: &str) -> Result<Vec<(u64, String)>, Broken> {
+        let read_with_buffer = |size| {
+            let mut rows = Delimited::new(io::BufReader::with_capacity(size, text.as_bytes()), b',');
+            let rows = std::iter::from_fn(|| rows.next().transpose());
+            rows.map(|row| row.map(|row| (row.line, row.cells.join("/")))).collect()
+        };
+        let rows = read_with_buffer(100);
+        assert_eq!(read_with_buffer(1), rows);
+        rows
+    }
+
+    #[test]
+    fn line_numbers_are_those_of_editors() {
+        for end in ["\n", "\r\n", "\r"] {
+            let text = "a,\"b, \"\"c\"\"\"|\"two|lines\", \"d\"|| ,||e 7\" x,".replace('|', end);
+            let rows = [(1, "a/b, \"c\"".into()), (2, "two\nlines/d".into()), (7, "e 7\" x/".into())];
+            assert_eq!(read(&text), Ok(rows.to_vec()), "{end:?}");
+        }
+    }
+
+    #[test]
+    fn a_missing_quote_that_would_hide_rows_is_an_error() {
+        for text in ["a,b\nc,\"d\ne,f\n", "a,b\nc,\"d\ne,\"f\"\n", "a,b\nc,\"d\ne,\"f\n", "a,b\nc,\"d"] {
+            assert_eq!(read(text).expect_err(text).line, 2, "{text}");
+        }
+        assert_eq!(read("\"Big\" Tales,b\n"), Ok(vec![(1, "Big Tales/b".into())]));
+    }
+
+    #[test]
+    fn only_filled_cells_count_against_the_limit_of_columns() {
+        let row = format!("a{}", ",".repeat(MAX_COLUMNS));
+        assert_eq!(read(&row).map(|rows| rows.len()), Ok(1));
+        assert_eq!(read(&format!("{row}b")).expect_err("wide").reason, FileError::TooManyColumns(1000).into());
+    }
+}
