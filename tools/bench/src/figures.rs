@@ -4,23 +4,9 @@
 //! round, and the median of these ratios counts: absolute values say more about the machine than about the shop.
 
 use crate::stats::ratios;
-use serde::{Deserialize, Serialize};
-
-/// The figures of one part, as they are stored in the JSON file.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Part {
-    /// The name of the part and of its table.
-    pub(crate) name: String,
-    /// The machine on which they were measured.
-    pub(crate) machine: String,
-    pub(crate) rounds: u32,
-    /// Length of each measurement, in seconds.
-    pub(crate) seconds: u64,
-    pub(crate) figures: Vec<Figure>,
-}
 
 /// One measured quantity.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Figure {
     /// Its name in the table.
     pub(crate) what: String,
@@ -31,7 +17,7 @@ pub(crate) struct Figure {
 }
 
 /// The values that a figure is compared with.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Reference {
     /// Its name, such as `bare handler`.
     pub(crate) name: String,
@@ -39,8 +25,7 @@ pub(crate) struct Reference {
     pub(crate) values: Vec<f64>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Unit {
     /// A rate per second.
     PerSecond,

@@ -11,7 +11,6 @@ mod floor;
 mod load;
 mod parts;
 mod postgres;
-mod publish;
 mod retail;
 mod run;
 mod shop;
@@ -38,8 +37,7 @@ struct Cli {
 enum Command {
     /// Start a temporary shop, measure the parts (all by default), and stop it
     ///
-    /// Tables go to stdout, progress to stderr. The tables are also written to the page, between `<!-- figures: PART -->`
-    /// and `<!-- end -->`, and all values to a JSON file beside it.
+    /// Tables go to stdout, and progress to stderr.
     Run(Run),
     /// The bare server: reads its answers from stdin, ends when stdin is closed
     #[command(name = "__bare", hide = true)]
@@ -60,16 +58,13 @@ struct Run {
     /// Length of each measurement in seconds; the rates of checkouts take twice as long
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u64).range(1..))]
     seconds: u64,
-    /// Page that the tables are written to [default: target/figures.md of the repository]
-    #[arg(long, value_name = "PATH")]
-    figures: Option<PathBuf>,
-    /// Check that everything works: one round of one second, nothing is written
-    #[arg(long, conflicts_with_all = ["rounds", "seconds", "figures"])]
+    /// Check that everything works: one round of one second, with little data
+    #[arg(long, conflicts_with_all = ["rounds", "seconds"])]
     quick: bool,
     /// Directory of the shop's programs [default: target/release of the repository]
     #[arg(long, env = "BIN_DIR", value_name = "DIR")]
     programs: Option<PathBuf>,
-    /// Directory with another build of `bookend`, to compare purchases and lookups with
+    /// Directory with another build of `bookend`, to compare with
     #[arg(long, value_name = "DIR")]
     baseline: Option<PathBuf>,
     /// Directory for temporary data, on the disk to be measured; removed at the end [default: target]

@@ -3,16 +3,15 @@
 //! It uses only requests that a baseline understands too.
 
 mod guests;
-mod mail_server;
 
 pub(crate) use guests::{Channel, Order};
 
 use crate::error::{BenchError, While};
 use crate::load::{self, Ask, Load};
 use crate::shop::{CARTS, Shop, ShopPaths};
-use mail_server::MailServer;
+use smtp_sink::SmtpSink;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 use user_agent::{DeskError, DeskSession};
 
@@ -22,12 +21,14 @@ pub(crate) const CLIENTS: u32 = 32;
 const SHIPPING_BATCH: usize = 8;
 /// A shop is idle after this time without a commit. It is longer than the pauses of the shop's background work.
 const IDLE_AFTER: Duration = Duration::from_secs(9);
+/// Maximum time between two mails that are due. It outlasts a lease and a retry.
+const MAIL_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// A running shop with its mail server.
 pub(crate) struct RetailShop {
     pub(crate) shop: Shop,
     http: reqwest::Client,
-    mail_server: MailServer,
+    mail_server: SmtpSink,
     /// The mails that the orders so far have to cause.
     due_mails: AtomicU64,
 }
@@ -40,19 +41,11 @@ impl RetailShop {
 
     /// Like [`Self::open`], with the shop's clock set back.
     pub(crate) async fn open_days_ago(place: &ShopPaths, days: u32) -> Result<Self, BenchError> {
-        let shop = Shop::create(place, &CARTS, "")?;
+        let shop = Shop::create(place, &CARTS)?;
         shop.up_days_ago(days).await?;
-        Self::set_up(shop).await
-    }
-
-    /// Starts a shop with its data in the PostgreSQL at this address.
-    pub(crate) async fn open_in(place: &ShopPaths, store: &str) -> Result<Self, BenchError> {
-        Self::set_up(Shop::open_in(place, &CARTS, store).await?).await
-    }
-
-    async fn set_up(shop: Shop) -> Result<Self, BenchError> {
         let http = user_agent::client().timeout(Duration::from_secs(30)).build().during("making an HTTP client")?;
-        let retail = Self { shop, http, mail_server: MailServer::start().await?, due_mails: AtomicU64::new(0) };
+        let mail_server = SmtpSink::start_counting().during("starting a mail server")?;
+        let retail = Self { shop, http, mail_server, due_mails: AtomicU64::new(0) };
         let settings = [
             ("address", "Example Street 1\n10115 Berlin"),
             ("country", "DE"),
@@ -64,7 +57,7 @@ impl RetailShop {
             ("invoice_for", "everyone"),
             ("email", "shop@example.org"),
             ("url", &retail.shop.origin()),
-            ("smtp", &retail.mail_server.address().to_string()),
+            ("smtp", &retail.mail_server.address()),
         ];
         retail.sign_in().await?.submit("/desk/settings", &settings).await?;
         retail.shop.wait_for_search().await?;
@@ -121,7 +114,7 @@ impl RetailShop {
 
     /// Returns the number of mails that the shop has sent.
     pub(crate) fn sent_mails(&self) -> u64 {
-        self.mail_server.count()
+        self.mail_server.mail_count()
     }
 
     /// Returns the number of mails that are still to come.
@@ -131,7 +124,16 @@ impl RetailShop {
 
     /// Waits until the mails of all orders have arrived.
     pub(crate) async fn wait_for_mails(&self) -> Result<(), BenchError> {
-        self.mail_server.wait_for(self.due_mails.load(Ordering::Relaxed)).await
+        let mut last_mail = (self.sent_mails(), Instant::now());
+        while self.waiting_mails() > 0 {
+            if self.sent_mails() != last_mail.0 {
+                last_mail = (self.sent_mails(), Instant::now());
+            } else if last_mail.1.elapsed() > MAIL_TIMEOUT {
+                return Err(BenchError::new(format!("the shop has not sent {} mails", self.waiting_mails())));
+            }
+            tokio::time::sleep(Duration::from_millis(10)).await;
+        }
+        Ok(())
     }
 
     /// Waits until the shop has sent its mails and finished its background work, such as the index of customers.

@@ -1,10 +1,8 @@
-//! Runs the parts one after the other, prints their tables and stores the results.
+//! Runs the parts one after the other, and prints their tables.
 
 use crate::error::{BenchError, While};
-use crate::figures::Part;
 use crate::parts::{self, Name, Setting};
 use crate::postgres::Install;
-use crate::publish::Page;
 use crate::shop::ShopPaths;
 use crate::shop_pair::LazyShopPair;
 use crate::sizes::Sizes;
@@ -18,13 +16,10 @@ use tokio::signal::unix::{SignalKind, signal};
 
 /// Measures the requested parts. If one fails, the others are still measured.
 pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
-    let Run { parts, rounds, seconds, figures, quick, programs, baseline, scratch } = options;
+    let Run { parts, rounds, seconds, quick, programs, baseline, scratch } = options;
     let (rounds, seconds) = if quick { (1, 1) } else { (rounds, seconds) };
-    let parts = select_parts(&parts, baseline.is_some());
+    let parts = select_parts(&parts);
     let repository = repository()?;
-    // Checks the page before the measurements, which take minutes.
-    let figures = figures.unwrap_or_else(|| repository.join("target/figures.md"));
-    let page = if quick { None } else { Some(Page::open(&figures, &parts)?) };
     let scratch = scratch.unwrap_or_else(|| repository.join("target"));
     fs::create_dir_all(&scratch).during(format!("making {}", scratch.display()))?;
     let place = shop_paths(&programs.unwrap_or_else(|| repository.join("target/release")), &scratch)?;
@@ -37,19 +32,14 @@ pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
     let setting = Setting { place, baseline, rounds, span: Duration::from_secs(seconds), sizes, postgres };
     let shop_pair = LazyShopPair::default();
     let mut failed = Vec::new();
+    println!("Rounds: {rounds}, of {seconds} s a measurement, on {}.\n", machine());
     for name in parts {
         eprintln!("{name}:");
         let began = Instant::now();
         let result = Box::pin(parts::measure(name, &setting, &shop_pair)).await;
         eprintln!("  {name} took {} s", began.elapsed().as_secs());
         match result {
-            Ok(figures) => {
-                let part = Part { name: name.to_string(), machine: machine(), rounds, seconds, figures };
-                println!("## {name}\n\n{}\n{}\n", table::table(&part), table::conditions([&part]));
-                if let Some(page) = &page {
-                    page.take(part)?;
-                }
-            }
+            Ok(figures) => println!("## {name}\n\n{}", table::table(&figures)),
             Err(error) => {
                 eprintln!("  {error}");
                 failed.push(name.to_string());
@@ -59,13 +49,9 @@ pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
     if failed.is_empty() { Ok(()) } else { Err(BenchError::new(format!("not measured: {}", failed.join(", ")))) }
 }
 
-/// Returns the requested parts in the order in which they run; without a request, all that can be measured.
-fn select_parts(requested: &[Name], has_baseline: bool) -> Vec<Name> {
-    let is_selected = |name: &Name| match requested {
-        [] => has_baseline || *name != Name::Baseline,
-        _ => requested.contains(name),
-    };
-    Name::value_variants().iter().copied().filter(is_selected).collect()
+/// Returns the requested parts in the order in which they run; without a request, all of them.
+fn select_parts(requested: &[Name]) -> Vec<Name> {
+    Name::value_variants().iter().copied().filter(|name| requested.is_empty() || requested.contains(name)).collect()
 }
 
 fn shop_paths(programs: &Path, scratch: &Path) -> Result<ShopPaths, BenchError> {

@@ -9,8 +9,8 @@ mod usage;
 use crate::error::{BenchError, While};
 use crate::floor::client;
 use activity::Activity;
-use cluster::{Secrets, Tier};
-use launch::{Program, TemporaryShop};
+use cluster::{Paths, ReplicaName, Secrets, Tier};
+use launch::{Program, RunDir, Signal, TemporaryShop};
 use load_client::Faults;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -65,22 +65,14 @@ pub(crate) struct State {
 impl Shop {
     /// Starts a shop with two catalogs, two order replicas and a frontend, and waits until all are ready.
     pub(crate) async fn open(place: &ShopPaths) -> Result<Self, BenchError> {
-        Self::open_with(place, &[]).await
-    }
-
-    /// Like [`Self::open`], with these cart replicas and the data in the PostgreSQL at this address.
-    pub(crate) async fn open_in(place: &ShopPaths, carts: &[&'static str], store: &str) -> Result<Self, BenchError> {
-        Self::open_as(place, carts, &format!("store={store}\n")).await
-    }
-
-    /// Like [`Self::open`], with these cart replicas.
-    pub(crate) async fn open_with(place: &ShopPaths, carts: &[&'static str]) -> Result<Self, BenchError> {
-        Self::open_as(place, carts, "").await
+        let shop = Self::create(place, &[])?;
+        shop.up().await?;
+        Ok(shop)
     }
 
     /// Starts a shop with all eight replicas and so many titles, and waits until it has indexed and spread them.
     pub(crate) async fn open_settled(place: &ShopPaths, titles: u32) -> Result<Self, BenchError> {
-        let mut shop = Self::create(place, &CARTS, "")?;
+        let mut shop = Self::create(place, &CARTS)?;
         shop.titles = titles;
         std::fs::write(shop.folder().join("books.csv"), opening::csv(titles, UNITS))
             .during("writing the opening stock")?;
@@ -105,18 +97,10 @@ impl Shop {
         Err(BenchError::new("the shop does not become idle"))
     }
 
-    /// Starts a shop with these cart replicas and further lines in `env.cfg`.
-    async fn open_as(place: &ShopPaths, carts: &[&'static str], settings: &str) -> Result<Self, BenchError> {
-        let shop = Self::create(place, carts, settings)?;
-        shop.up().await?;
-        Ok(shop)
-    }
-
-    /// Writes the files of such a shop, and starts nothing.
-    pub(crate) fn create(place: &ShopPaths, carts: &[&'static str], settings: &str) -> Result<Self, BenchError> {
+    /// Writes the files of a shop with these cart replicas, and starts nothing.
+    pub(crate) fn create(place: &ShopPaths, carts: &[&'static str]) -> Result<Self, BenchError> {
         let replicas = [&opening::REPLICAS, carts].concat();
-        let files =
-            TemporaryShop::new_in(&place.scratch, &replicas, settings).during("making the files of the shop")?;
+        let files = TemporaryShop::new_in(&place.scratch, &replicas, "").during("making the files of the shop")?;
         write_stock(&files.folder().join("books.csv"))?;
         Ok(Self { place: place.clone(), titles: TITLES, http: client()?, files })
     }
@@ -205,9 +189,9 @@ impl Shop {
 
     /// Stops a replica and its supervisor, and waits until it has stopped. [`Self::up`] starts it again.
     pub(crate) async fn stop(&self, name: &str) -> Result<(), BenchError> {
-        self.signal("-TERM", &format!("{name}.supervisor.pid"))?;
+        launch::send_signal(self.pid(name, RunDir::supervisor)?, Signal::TERM);
         let began = Instant::now();
-        while self.run_file(&format!("{name}.pid")).exists() {
+        while self.pid(name, RunDir::replica).is_ok() {
             if began.elapsed() > Duration::from_secs(15) {
                 return Err(BenchError::new(format!("{name} did not stop")));
             }
@@ -218,7 +202,7 @@ impl Shop {
 
     /// Returns the resident memory of a replica, in MiB.
     pub(crate) fn memory(&self, name: &str) -> Result<f64, BenchError> {
-        let pid = self.pid(&format!("{name}.pid"))?;
+        let pid = self.pid(name, RunDir::replica)?;
         let doing = format!("reading the memory of {name}");
         let status = std::fs::read_to_string(format!("/proc/{pid}/status")).during(&doing)?;
         memory::resident(&status).ok_or_else(|| BenchError::new("the system does not report the memory of the process"))
@@ -232,13 +216,6 @@ impl Shop {
         let message =
             || format!("catalog {} ended with {status}", arguments.first().unwrap_or(&OsStr::new("")).display());
         if status.success() { Ok(()) } else { Err(BenchError::new(message())) }
-    }
-
-    /// Imports a till's sales, and returns what the command has printed.
-    pub(crate) async fn till_sales(&self, file: &Path, options: &[&str]) -> Result<String, BenchError> {
-        let mut command = Command::from(self.bookend("till-sales"));
-        let output = command.arg(file).args(options).kill_on_drop(true).output().await.during("running till-sales")?;
-        Ok(String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
     }
 
     /// Returns the calls and commits of all replicas since their start.
@@ -270,20 +247,10 @@ impl Shop {
         answer.text().await.during(&doing)
     }
 
-    fn run_file(&self, name: &str) -> PathBuf {
-        self.data().join("run").join(name)
-    }
-
-    fn pid(&self, file: &str) -> Result<u32, BenchError> {
-        let path = self.run_file(file);
-        let text = std::fs::read_to_string(&path).during(format!("reading {}", path.display()))?;
-        text.trim().parse().during(format!("reading {}", path.display()))
-    }
-
-    fn signal(&self, signal: &str, file: &str) -> Result<(), BenchError> {
-        let pid = self.pid(file)?.to_string();
-        let status = std::process::Command::new("kill").args([signal, &pid]).status().during("kill")?;
-        if status.success() { Ok(()) } else { Err(BenchError::new(format!("process {pid} of {file} is not running"))) }
+    /// Returns the id of a replica's process or supervisor, as `find` reads it.
+    fn pid(&self, name: &str, find: fn(&RunDir, &ReplicaName) -> Option<u32>) -> Result<u32, BenchError> {
+        let pid = find(&RunDir::new(&Paths::new(self.data())), &name.parse().during("reading a replica's name")?);
+        pid.ok_or_else(|| BenchError::new(format!("{name} is not running")))
     }
 
     fn bookend(&self, command: &str) -> std::process::Command {

@@ -17,15 +17,8 @@ pub(crate) struct Sizes {
     pub(crate) counted_purchases: u32,
     /// Purchases of a single client in a round.
     pub(crate) timed_purchases: u32,
-    /// Checkouts before those whose writes are measured.
-    pub(crate) earlier_checkouts: u32,
-    /// Checkouts whose writes are measured: enough for several checkpoints of each database.
-    pub(crate) weighed_checkouts: u32,
-    pub(crate) burst_orders: u32,
     /// Orders whose disk space is measured.
     pub(crate) shipped_orders: u32,
-    /// Purchases between two files of the off-site copy.
-    pub(crate) purchases_of_turn: u32,
 }
 
 impl Sizes {
@@ -38,11 +31,7 @@ impl Sizes {
         orders_of_this_month: 2_000,
         counted_purchases: 300,
         timed_purchases: 150,
-        earlier_checkouts: 10_000,
-        weighed_checkouts: 4_000,
-        burst_orders: 18_000,
         shipped_orders: 500,
-        purchases_of_turn: 600,
     };
 
     /// The sizes for `--quick`.
@@ -54,10 +43,6 @@ impl Sizes {
         orders_of_this_month: 200,
         counted_purchases: 50,
         timed_purchases: 20,
-        earlier_checkouts: 100,
-        weighed_checkouts: 50,
-        burst_orders: 200,
         shipped_orders: 50,
-        purchases_of_turn: 20,
     };
 }

@@ -22,6 +22,7 @@ pub struct Received {
 #[derive(Debug, Default)]
 struct Inbox {
     mails: Vec<Received>,
+    mail_count: u64,
     commands: Vec<String>,
     /// The beginnings of commands that are refused, each with its reply.
     refusals: Vec<(String, String)>,
@@ -34,6 +35,7 @@ struct Inbox {
 #[derive(Clone, Debug)]
 pub struct SmtpSink {
     address: SocketAddr,
+    keeps_mails: bool,
     inbox: Arc<Mutex<Inbox>>,
     release: Arc<Condvar>,
 }
@@ -44,8 +46,21 @@ impl SmtpSink {
     /// # Errors
     /// If no port is free.
     pub fn start() -> io::Result<Self> {
+        Self::listen(true)
+    }
+
+    /// Starts a server that only counts its mails, so that a benchmark can send any number of them.
+    ///
+    /// # Errors
+    /// If no port is free.
+    pub fn start_counting() -> io::Result<Self> {
+        Self::listen(false)
+    }
+
+    fn listen(keeps_mails: bool) -> io::Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0")?;
-        let sink = Self { address: listener.local_addr()?, inbox: Arc::default(), release: Arc::default() };
+        let sink =
+            Self { address: listener.local_addr()?, keeps_mails, inbox: Arc::default(), release: Arc::default() };
         let server = sink.clone();
         std::thread::spawn(move || {
             for client in listener.incoming().flatten() {
@@ -64,6 +79,11 @@ impl SmtpSink {
     /// All mails so far.
     pub fn mails(&self) -> Vec<Received> {
         self.inbox.lock().mails.clone()
+    }
+
+    /// The number of mails so far.
+    pub fn mail_count(&self) -> u64 {
+        self.inbox.lock().mail_count
     }
 
     /// Makes the server close the connection after it has stored a mail, so that the sender can't know the result.
@@ -100,7 +120,9 @@ impl SmtpSink {
     /// Records a command, and returns its refusal if there is one.
     fn refusal(&self, line: &str) -> Option<String> {
         let mut inbox = self.inbox.lock();
-        inbox.commands.push(line.into());
+        if self.keeps_mails {
+            inbox.commands.push(line.into());
+        }
         inbox.refusals.iter().find(|(command, _)| line.starts_with(command)).map(|(_, reply)| reply.clone())
     }
 
@@ -124,7 +146,7 @@ impl SmtpSink {
                 (_, "DATA") => {
                     mails += 1;
                     client.write_all(b"354 go on\r\n").ok()?;
-                    self.store(read_mail(&mut lines, to.clone())?)?
+                    self.store(&to, read_content(&mut lines)?)?
                 }
                 _ => "250 ok".into(),
             };
@@ -132,27 +154,33 @@ impl SmtpSink {
     }
 
     /// Returns the answer to a mail; `None` to close the connection.
-    fn store(&self, mail: Received) -> Option<String> {
+    fn store(&self, to: &str, raw: String) -> Option<String> {
         if let Some(refusal) = self.refusal(".") {
             return Some(refusal);
         }
         let mut inbox = self.inbox.lock();
-        inbox.mails.push(mail);
+        inbox.mail_count += 1;
+        if self.keeps_mails {
+            inbox.mails.push(decode(to, raw)?);
+        }
         self.release.wait_while(&mut inbox, |inbox| inbox.holds_answers);
         (!inbox.drops_answers).then(|| "250 ok".into())
     }
 }
 
 /// Returns `None` if the connection ends before the mail does.
-fn read_mail(lines: &mut impl Iterator<Item = String>, to: String) -> Option<Received> {
+fn read_content(lines: &mut impl Iterator<Item = String>) -> Option<String> {
     let mut raw = String::new();
     loop {
         match lines.next()?.as_str() {
-            "." => break,
+            "." => return Some(raw),
             line => raw.extend([line.strip_prefix('.').unwrap_or(line), "\r\n"]),
         }
     }
+}
+
+fn decode(to: &str, raw: String) -> Option<Received> {
     let id = raw.split_once("Message-ID:")?.1.split_whitespace().next()?.to_owned();
     let text = quoted_printable::decode(&raw, quoted_printable::ParseMode::Robust).ok()?;
-    Some(Received { to, id, text: String::from_utf8_lossy(&text).into_owned(), raw })
+    Some(Received { to: to.into(), id, text: String::from_utf8_lossy(&text).into_owned(), raw })
 }
