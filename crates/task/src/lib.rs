@@ -1,7 +1,7 @@
 //! Starts background work. If it panics, the process ends and its supervisor restarts it.
 //!
 //! Otherwise a replica would stay ready without its outbox, its alarms or its replication. Work for one request may use
-//! `tokio::spawn`: its panic fails only that request. `tests/tests/architecture/main.rs` lists those places.
+//! `tokio::spawn`: its panic fails only that request.
 
 use futures::FutureExt as _;
 use std::any::Any;

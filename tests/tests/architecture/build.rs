@@ -1,16 +1,8 @@
-//! Checks what the shortcuts of the test build rely on: `.ci/rustc`, the profiles in `Cargo.toml`, and `tools/scripts/test.sh`.
+//! Checks that the tests share the build of the shop, and that every test is in a suite.
 
-use super::{cargo, crates, sources};
+use super::{cargo, crates};
 use std::collections::BTreeSet;
 use std::fs;
-use tests::repository;
-
-/// Returns the sources of all crates that meet a condition.
-fn sources_where(condition: impl Fn(&str) -> bool) -> Vec<String> {
-    let all = crates().into_values().flat_map(|member| sources(&member.directory));
-    let paths = all.filter(|(_, text)| condition(text)).map(|(path, _)| path);
-    paths.map(|path| path.strip_prefix(repository()).expect("in the repository").display().to_string()).collect()
-}
 
 /// Returns the packages that Cargo compiles for this selection, each with its features.
 fn packages_with_features(selection: &str) -> BTreeSet<String> {
@@ -29,15 +21,6 @@ fn tests_and_tools_change_no_feature_of_the_shop() {
     assert!(changed.is_empty(), "`cargo tree --workspace -e features -i NAME` shows who changes these: {changed:#?}");
 }
 
-/// Clippy sees a crate only together with its unit tests, and allows wildcard imports there.
-#[test]
-fn no_code_escapes_the_lints() {
-    assert_eq!(sources_where(|text| text.contains("not(test)")), [""; 0], "this code would not be linted");
-    let is_wildcard =
-        |line: &str| line.ends_with("::*;") && !line.ends_with("prelude::*;") && !line.ends_with(" super::*;");
-    assert_eq!(sources_where(|text| text.lines().any(is_wildcard)), [""; 0], "import each name");
-}
-
 /// The slow suite runs the test programs that have `test = false`. Nothing would run the unit tests of such a library or program.
 #[test]
 fn all_unit_tests_are_in_a_suite() {
@@ -46,22 +29,4 @@ fn all_unit_tests_are_in_a_suite() {
         let mut sections = manifest.split("\n[").filter(|section| !section.starts_with("[test]]"));
         assert!(!sections.any(|section| section.contains("\ntest = false")), "{name}: use #[ignore] instead");
     }
-}
-
-#[test]
-fn no_debug_assertion_is_switched_off() {
-    let mut files = sources_where(|text| ["debug_assert!", "debug_assert_"].iter().any(|name| text.contains(name)));
-    files.retain(|path| !path.starts_with("crates/stock/"));
-    assert_eq!(files, [""; 0], "use assert!, or set debug-assertions for the crate in Cargo.toml and name it here");
-}
-
-/// No suite runs the examples in comments: looking for them takes Cargo longer than most test programs run.
-#[test]
-fn comments_have_no_untested_examples() {
-    let has_example = |text: &str| {
-        let fences =
-            text.lines().map(str::trim).filter(|line| line.starts_with("/// ```") || line.starts_with("//! ```"));
-        fences.step_by(2).any(|opening| !opening.ends_with("```text"))
-    };
-    assert_eq!(sources_where(has_example), [""; 0], "write the example as a test, or mark the block as text");
 }

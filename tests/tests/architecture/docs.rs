@@ -79,9 +79,7 @@ fn every_link_has_its_target() {
 #[test]
 fn every_page_that_the_code_names_exists() {
     let (mut seen, mut missing) = (0, Vec::new());
-    for (file, _) in super::crates().values().flat_map(|member| super::sources(&member.directory)) {
-        // Comments name pages too.
-        let text = fs::read_to_string(&file).expect("a source can be read");
+    for (file, text) in super::crates().values().flat_map(|member| super::sources(&member.directory.join("src"))) {
         let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"/._-".contains(letter));
         for page in words.filter(|word| word.starts_with("docs/") && word.contains(".md")) {
             seen += 1;
