@@ -80,7 +80,7 @@ fn edit(text: &str, mut change: impl FnMut(&str) -> Option<String>) -> String {
 }
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {
-    text.trim_start_matches('\u{feff}').lines().flat_map(|line| line.split('\r'))
+    text.trim_start_matches('\u{feff}').lines()
 }
 
 /// Returns the key of a line and what follows it.

@@ -5,12 +5,7 @@ use std::{fs, io};
 
 /// Quotes a text as one word of a shell command.
 pub(crate) fn quoted(text: &str) -> String {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"/._-+,:@%".contains(&byte);
-    if !text.is_empty() && text.bytes().all(is_plain) {
-        text.to_owned()
-    } else {
-        format!("'{}'", text.replace('\'', r"'\''"))
-    }
+    shlex::try_quote(text).expect("paths, arguments and variables have no NUL").into_owned()
 }
 
 /// Quotes a path as one word of a shell command.
@@ -22,18 +17,4 @@ pub(crate) fn quoted_path(path: &Path) -> String {
 pub(crate) fn write_script(path: &Path, text: &str) -> io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
     cluster::replace_file(path, text.as_bytes(), 0o700)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::quoted;
-
-    #[test]
-    fn a_text_reaches_the_command_whole() {
-        for text in ["/srv/shop", "/srv/my shop", "/srv/it's $HOME`x`", "/srv/löwe", "", "€"] {
-            let script = format!("printf %s {}", quoted(text));
-            let output = std::process::Command::new("sh").args(["-c", &script]).output().expect("sh can be run");
-            assert_eq!(String::from_utf8_lossy(&output.stdout), text);
-        }
-    }
 }

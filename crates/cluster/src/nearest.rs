@@ -3,6 +3,7 @@
 use crate::membership::{MEMBERSHIP, ZOOKEEPER};
 use crate::name::ReplicaName;
 use crate::settings;
+use strsim::levenshtein;
 
 /// Maximum number of changes for a suggestion.
 const MAX_CHANGES: usize = 3;
@@ -24,38 +25,15 @@ pub(crate) fn known_key(key: &str) -> Option<String> {
     ReplicaName::all()
         .flat_map(|name| [format!("{name}_ip"), format!("{name}_port")])
         .chain(settings().map(str::to_owned))
-        .map(|candidate| (edit_distance(&folded, &candidate.to_lowercase()), edit_distance(key, &candidate), candidate))
+        .map(|candidate| (levenshtein(&folded, &candidate.to_lowercase()), levenshtein(key, &candidate), candidate))
         .min_by_key(|(folded, exact, _)| (*folded, *exact))
         .filter(|(folded, _, candidate)| *folded <= MAX_CHANGES.min(candidate.len() / 2))
         .map(|(_, _, candidate)| candidate)
 }
 
-/// Returns the Levenshtein distance: the insertions, deletions and substitutions that change `from` to `to`.
-fn edit_distance(from: &str, to: &str) -> usize {
-    let to: Vec<char> = to.chars().collect();
-    let mut row: Vec<usize> = (0..=to.len()).collect();
-    for (i, a) in from.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, &b) in to.iter().enumerate() {
-            let exchanged = diagonal + usize::from(a != b);
-            diagonal = row[j + 1];
-            row[j + 1] = exchanged.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[to.len()]
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_distance_counts_insertions_deletions_and_exchanges() {
-        for (from, to, expected) in [("", "abc", 3), ("abc", "", 3), ("kitten", "sitting", 3), ("same", "same", 0)] {
-            assert_eq!(edit_distance(from, to), expected, "{from} to {to}");
-        }
-    }
 
     #[test]
     fn a_misspelt_key_gives_the_correct_one() {

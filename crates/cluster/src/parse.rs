@@ -22,10 +22,9 @@ use crate::settings;
 /// [`EnvCfgErrors`] with all mistakes.
 pub(crate) fn roster(bytes: &[u8], path: &Path) -> Result<Roster, EnvCfgErrors> {
     let mut draft = Draft::default();
+    // Notepad may begin a file with a byte order mark.
     let text = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
-    // Some editors end lines with a carriage return alone.
-    let end = if text.contains(&b'\n') { b'\n' } else { b'\r' };
-    for (index, line) in text.split(|&byte| byte == end).enumerate() {
+    for (index, line) in text.split(|&byte| byte == b'\n').enumerate() {
         if let Err(mistake) = draft.take_line(index + 1, line) {
             draft.mistakes.push((Some(index + 1), mistake));
         }

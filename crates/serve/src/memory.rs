@@ -1,6 +1,5 @@
 //! The allocator of every server, and the release of its free memory.
 
-use std::hint::black_box;
 use std::time::Duration;
 
 /// Time between two releases of free memory.
@@ -14,12 +13,10 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Releases free memory to the system, as long as the server runs.
 ///
-/// mimalloc has no timer for that. It does so only after many allocations, or when a thread that has allocated ends. So an idle
-/// process would keep what its last piece of work has freed.
+/// mimalloc has no timer for that, so an idle process would keep what its last piece of work has freed.
 pub(crate) async fn keep_releasing_free_memory() {
     loop {
         tokio::time::sleep(INTERVAL).await;
-        // If no thread can be started now, the next round tries again.
-        drop(task::spawn_thread("memory", || drop(black_box(Box::new(0_u8)))));
+        mimalloc::collect(true);
     }
 }

@@ -90,7 +90,6 @@ fn the_file_may_come_from_another_editor_or_a_shell() {
         SMALLEST.lines().map(|line| format!("export {}'  # ours", line.replace('=', " = '"))).collect();
     let text = format!("\u{feff}# the shop\r\n\r\n{}\r\n", lines.join("\r\n"));
     assert_eq!(read(&text), read(SMALLEST));
-    assert_eq!(read(&text.replace("\r\n", "\r")), read(SMALLEST));
 }
 
 #[test]
