@@ -32,8 +32,7 @@ services:
   proxy:
     image: docker.io/library/caddy:2.11
     restart: unless-stopped
-    # Earlier versions published the second frontend at 8020.
-    ports: ["127.0.0.1:8010:8010", "127.0.0.1:8020:8010"]
+    ports: ["127.0.0.1:8010:8010"]
     volumes: [./packaging/container/Caddyfile:/etc/caddy/Caddyfile:ro]
 
   frontend:

@@ -73,9 +73,6 @@ build() {
         mkdir -p -- "$BIN_DIR"
         for package in "$@"; do [ "$TARGET/debug/$package" -ef "$BIN_DIR/$package" ] || ln -f -- "$TARGET/debug/$package" "$BIN_DIR"; done
     fi
-    [ "$1" = bookend ] || return 0
-    # The programs of the tiers had files of their own once.
-    for package in catalog order cart frontend; do ln -sf bookend "$BIN_DIR/$package"; done
 }
 
 # tool PACKAGE ARGS...: runs a program that opens a temporary shop.
@@ -158,8 +155,7 @@ else
     # The first start shares its build with the tests. Once there is an optimised program, every start takes that.
     case ${1:-} in
         build | bench | chaos | simulate | explore | lighthouse) PROFILE=release ;;
-        # The first release had a program for each tier.
-        *) if [ -x "$TARGET/release/bookend" ] || [ -x "$TARGET/release/catalog" ]; then PROFILE=release; else PROFILE=dev; fi ;;
+        *) if [ -x "$TARGET/release/bookend" ]; then PROFILE=release; else PROFILE=dev; fi ;;
     esac
     BIN_DIR=$TARGET/${PROFILE/dev/quick}
 fi

@@ -61,7 +61,7 @@ pub(crate) struct BackupArgs {
     /// End with the frontend that has started this process.
     #[arg(long, hide = true)]
     attached: bool,
-    /// Neither encrypt nor record the backup. Later versions pass this before an update.
+    /// Neither encrypt nor record the backup. `update.rs` passes this, so its name must not change.
     #[arg(long, hide = true, requires = "directory")]
     for_rollback: bool,
 }

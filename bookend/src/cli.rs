@@ -26,7 +26,7 @@ It prints the shop's address. To close the shop, run `bookend down` in the same 
 Bookend is a bookshop that keeps selling when half of it is down, and never sells the same copy twice.";
 
 #[derive(Parser)]
-#[command(name = "bookend", version = crate::programs::VERSION, subcommand_required = true, arg_required_else_help = true)]
+#[command(name = "bookend", version = serve::version::VERSION, subcommand_required = true, arg_required_else_help = true)]
 #[command(about = ABOUT, long_about = None)]
 #[command(after_help = "Exit status: 0 for success, 1 for a failure, 2 for wrong usage or an error in env.cfg.")]
 struct Cli {
@@ -69,7 +69,7 @@ enum Command {
     Demo,
     /// Create a new shop's secrets and opening stock, for containers that then run one replica each
     ///
-    /// It starts nothing, and changes nothing if the shop exists. If PostgreSQL has the tables of an earlier version, it makes a
+    /// It starts nothing, and changes nothing if the shop exists. If the tables in PostgreSQL are due for a migration, it makes a
     /// backup. Run it with the data directory of the first catalog.
     Create {
         /// Opening stock, in the format used by `bookend catalog import` [default: a few hundred classics]
@@ -157,8 +157,6 @@ enum Command {
     /// Print a Caddy, nginx or keepalived configuration that gives all frontends one address
     #[command(subcommand)]
     Proxy(Proxy),
-    /// Run one replica: `bookend serve catalog --name catalogA`
-    Serve(Tier),
     /// Commands for the catalog tier: import, export, backup, restore, retire, and more
     Catalog(Tier),
     /// Commands for the order tier: backup, restore, check, and more
@@ -167,9 +165,6 @@ enum Command {
     Cart(Tier),
     /// Commands for the frontend
     Frontend(Tier),
-    /// Prints the version, as `--version` does.
-    #[command(hide = true)]
-    Version,
     /// Sends one file of the off-site copy, for a frontend.
     #[command(name = offsite::job::COMMAND, hide = true)]
     Offsite,
@@ -322,7 +317,10 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         }
         _ => {}
     }
-    if matches!(command, Command::Reload { .. } | Command::Backup(_) | Command::Secrets(_) | Command::Store(_)) {
+    if matches!(
+        command,
+        Command::Reload { .. } | Command::Backup(_) | Command::Secrets(_) | Command::Store(_) | Command::TillSales(_)
+    ) {
         crate::other_version::pass_on(&shop, std::env::args_os().skip(1))?;
     }
     match command {
@@ -366,14 +364,13 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         }
         Command::Rollback(arguments) => match crate::rollback::rollback(shop, &arguments).await? {},
         Command::Await { since_ms } => crate::package::await_service(&shop, since_ms).await?,
-        Command::Version => out::say(format_args!("bookend {}", crate::programs::VERSION)),
         Command::Routes => routes::print(),
         Command::Sandbox(options) => return sandbox::sandbox(&options).await,
         Command::Proxy(program) => proxy::print(&shop, program)?,
         Command::Supervise { replica } => supervise::supervise(&shop, &replica).await?,
         Command::Alone { replica } => supervise::run_alone(&shop, &replica)?,
-        Command::Serve(_) | Command::Catalog(_) | Command::Order(_) | Command::Cart(_) | Command::Frontend(_) => {
-            return Err(Fatal::Usage("put the tier first: bookend catalog …, or bookend serve catalog …".into()));
+        Command::Catalog(_) | Command::Order(_) | Command::Cart(_) | Command::Frontend(_) => {
+            return Err(Fatal::Usage("put the tier first: bookend catalog …".into()));
         }
     }
     Ok(ExitCode::SUCCESS)

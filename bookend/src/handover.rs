@@ -5,6 +5,7 @@ use crate::shop::Shop;
 use cluster::{Member, ReplicaName, Roster, Tier};
 use domain::handover::HandoverStatus;
 use futures::future::join_all;
+use serve::Caller;
 use serve::health::Ready;
 use std::time::Duration;
 use wire::paths;
@@ -17,7 +18,8 @@ impl Shop {
     pub(crate) async fn announce_closing(&self, is_stopping: impl Fn(&Member) -> bool) {
         let Ok(roster) = self.roster() else { return };
         let catalogs = peer_catalogs(&roster);
-        let Some(caller) = catalogs.first().and_then(|catalog| self.caller(&roster, catalog)) else { return };
+        let Some(secrets) = self.secrets_for_calls(roster.spans_machines()) else { return };
+        let caller = Caller::for_any_version(&secrets);
         if catalogs.iter().all(|catalog| is_stopping(catalog)) {
             join_all(catalogs.iter().map(|to| caller.post::<_, ()>(to, paths::CLOSING, &(), REQUEST_TIMEOUT))).await;
         }

@@ -25,7 +25,6 @@ pub(crate) struct MachineFiles {
     /// Files with a path that is relative to `env.cfg`.
     beside: BTreeMap<String, String>,
     /// Whether these files have an expired or otherwise unfit certificate, which must not replace a valid one.
-    #[serde(default)]
     is_certificate_unfit: bool,
 }
 

@@ -11,6 +11,7 @@ use crate::ssh::{Machine, ProgramCopy, SHOPS};
 use cluster::{ClusterId, Host, Member, ReplicaName, Roster, Tier, machines};
 use futures::future::join_all;
 use serve::command_line::Fatal;
+use serve::version::VERSION;
 use std::fs;
 use std::time::{Duration, Instant};
 
@@ -120,14 +121,13 @@ impl Shop {
         Ok(reached(machines, installed))
     }
 
-    /// Waits until the replicas that were `started` are ready. If other replicas do not answer, the started ones only have to
-    /// be running: some tiers need replicas on several machines. Returns `None` if a replica is not ready, else whether all
-    /// are.
+    /// Waits until the replicas that were `started` are ready. If others don't answer or have yet to be updated, the started ones
+    /// only have to be running: some tiers need replicas on several machines. Returns `None` if a replica is not ready, else
+    /// whether all are.
     pub(crate) async fn until_open(&self, roster: &Roster, started: &[Member]) -> Option<bool> {
         let others = roster.members().iter().filter(|member| !started.contains(member));
-        let answers = others.clone().zip(self.which_answer(others).await);
-        let silent: Vec<&Member> = answers.filter(|(_, answers)| !answers).map(|(member, _)| member).collect();
-        if silent.is_empty() {
+        let states = join_all(others.clone().map(|member| self.state(member))).await;
+        if states.iter().all(|state| state.as_ref().is_ok_and(|state| state.version == VERSION)) {
             return self.until_ready(started, READY_WITHIN).await.then_some(true);
         }
         let began = Instant::now();
@@ -139,7 +139,7 @@ impl Shop {
                 tokio::time::sleep(POLL).await;
             }
         }
-        for member in silent {
+        for (member, _) in others.zip(states).filter(|(_, state)| state.is_err()) {
             say_of(&member.name, format_args!("is not responding at {}", member.host));
         }
         say(

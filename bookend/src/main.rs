@@ -1,7 +1,6 @@
 //! The program `bookend`: runs a shop, its replicas, and the commands of every tier.
 //!
-//! The first argument selects a tier, or a command of the launcher in [`cli`]. Under the file name of a tier, such as
-//! `catalog`, the program is that tier's command line: scripts that use these names keep working.
+//! The first argument selects a tier, or a command of the launcher in [`cli`].
 
 mod addresses;
 mod alarm;
@@ -61,7 +60,6 @@ mod update;
 mod wrong_folder;
 
 use std::ffi::{OsStr, OsString};
-use std::path::Path;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
@@ -69,13 +67,8 @@ fn main() -> ExitCode {
     if let Err(code) = package::choose_shop(&arguments) {
         return code;
     }
-    let program = arguments.first().and_then(|path| Path::new(path).file_name()).unwrap_or_default();
-    if let Some(tier) = tier_program(program) {
-        return remote_replica::run_or(tier, arguments);
-    }
     match &arguments[1.min(arguments.len())..] {
-        // `bookend serve catalog --name catalogA` is `bookend catalog serve --name catalogA`. The same goes for `help`.
-        [verb, tier, rest @ ..] if (verb == "serve" || verb == "help") && tier_program(tier).is_some() => {
+        [verb, tier, rest @ ..] if verb == "help" && tier_program(tier).is_some() => {
             run_tier(tier, [std::slice::from_ref(verb), rest].concat())
         }
         [tier, rest @ ..] if tier_program(tier).is_some() => run_tier(tier, rest.to_vec()),

@@ -1,13 +1,16 @@
 //! Hands a command to the [kept program](crate::programs) while the data has another version than the running one: before an update,
-//! and after a rollback.
+//! and after a rollback. Also reports replicas whose versions differ.
 
 use crate::out::warn;
-use crate::programs::{KeptProgram, Programs, VERSION};
+use crate::programs::{KeptProgram, Programs};
 use crate::shop::Shop;
 use clap::Parser;
+use cluster::Roster;
+use futures::future::join_all;
 use serve::command_line::{Fatal, ShopArgs};
+use serve::version::VERSION;
+use std::collections::BTreeMap;
 use std::ffi::{OsStr, OsString};
-use std::path::Path;
 
 /// Why `up` does not update to the running program by itself.
 pub(crate) fn reason_to_stay(programs: &Programs) -> Option<&'static str> {
@@ -29,6 +32,26 @@ pub(crate) fn mention_other_program(shop: &Shop) -> Option<KeptProgram> {
     let reason = reason_to_stay(&programs).unwrap_or("is not in use yet: `bookend up` updates the shop");
     warn(format_args!("The shop is on version {}. The installed version, {VERSION}, {reason}.", kept.version()));
     Some(kept)
+}
+
+/// Warns if the replicas that respond have different versions, and returns whether they do.
+pub(crate) async fn warn_of_mixed_versions(shop: &Shop, roster: &Roster) -> bool {
+    let mut replicas: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for state in join_all(roster.members().iter().map(|member| shop.state(member))).await.into_iter().flatten() {
+        replicas.entry(state.version).or_default().push(state.replica);
+    }
+    if replicas.len() < 2 {
+        return false;
+    }
+    warn("ALARM: These replicas have different versions, so they refuse to work together:");
+    for (version, names) in replicas {
+        warn(format_args!("  {version}: {}", names.join(", ")));
+    }
+    warn(
+        "Run `bookend down` and then `bookend up` with the newest version. Without SSH, install that version on every \
+         machine, and run `bookend up --here` there. Don't retire any of these replicas: they still have their data.",
+    );
+    true
 }
 
 /// Replaces this process with the kept program, if the data is of another version.
@@ -60,6 +83,6 @@ pub(crate) fn pass_on_tier_command(arguments: &[OsString]) -> Result<(), Fatal> 
     let Some(location) = location.ok().filter(|_| !rest.iter().any(|argument| argument == "serve")) else {
         return Ok(());
     };
-    let tier = Path::new(name).file_name().unwrap_or_default().to_string_lossy().replace("bookend ", "");
+    let tier = name.to_string_lossy().replace("bookend ", "");
     pass_on(&Shop::new(&location.shop, None, true)?, [&OsString::from(tier)].into_iter().chain(rest))
 }

@@ -15,7 +15,7 @@ use std::time::Duration;
 use tokio::process::Command;
 
 const COMMAND: &str = include_str!("path_command.sh");
-/// The beginning of the command in all releases. A file with another one is not ours.
+/// The beginning of the command, which must not change. A file with another one is not ours.
 const HEADER: &str = "#!/bin/sh\n# Written by Bookend:";
 const PROFILE_LINE: &str = "export PATH=\"$PATH:$HOME/.local/bin\" # added by Bookend";
 /// Maximum time for the user's login scripts.

@@ -5,6 +5,7 @@
 
 use crate::shop::{Shop, failed, failed_at};
 use serve::command_line::Fatal;
+use serve::version::VERSION;
 use std::convert::Infallible;
 use std::ffi::OsStr;
 use std::fs::{self, File};
@@ -14,11 +15,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-/// `packaging/release` adds the commit.
-pub(crate) const VERSION: &str = match option_env!("BOOKEND_VERSION") {
-    Some(version) => version,
-    None => env!("CARGO_PKG_VERSION"),
-};
 /// Days for which an update can be undone. No erasure reaches its backup.
 pub(crate) const ROLLBACK_DAYS: u64 = 14;
 /// The space that a copy of the program leaves for the shop.

@@ -7,7 +7,6 @@ use clap::Args;
 use cluster::{Roster, ShopUrl, Tier};
 use serve::command_line::Fatal;
 use std::fs;
-use std::net::TcpStream;
 
 /// Last parts of names for which no public authority issues certificates.
 const PRIVATE_DOMAINS: [&str; 7] = ["example", "internal", "invalid", "lan", "local", "localhost", "test"];
@@ -42,13 +41,8 @@ pub(crate) async fn store(shop: &mut Shop, arguments: &AddressArgs) -> Result<()
     let switch = |is_on: bool| if is_on { "on" } else { "off" };
     let mut new_text = with_setting(&with_setting(&text, "url", &url.to_string()), "acme", switch(uses_acme));
     let old = parse(&text).unwrap_or(plain);
-    let mut is_behind_proxy = arguments.behind_proxy;
     if url.is_https() && old.certificate().is_some() && !old.spans_machines() {
-        // Up to version 0.6.0, a proxy in front of such a shop needed no --behind-proxy.
-        let is_unchanged = old.url() == Some(url) && old.listens_at_url() != Some(true);
-        let is_own_port = old.members().iter().any(|member| member.port == url.port());
-        is_behind_proxy |= is_unchanged && !is_own_port && TcpStream::connect(("localhost", url.port())).is_ok();
-        new_text = with_setting(&new_text, LISTEN, switch(!is_behind_proxy));
+        new_text = with_setting(&new_text, LISTEN, switch(!arguments.behind_proxy));
     }
     let new = parse(&new_text)?;
     let is_private = url.host().rsplit_once('.').is_none_or(|(_, domain)| PRIVATE_DOMAINS.contains(&domain));
@@ -59,7 +53,7 @@ pub(crate) async fn store(shop: &mut Shop, arguments: &AddressArgs) -> Result<()
     if new != old {
         shop.write_env_cfg(&new_text)?;
         say(format_args!("The shop's address is now {url}."));
-        describe_change(&old, &new, is_behind_proxy);
+        describe_change(&old, &new, arguments.behind_proxy);
     }
     for frontend in new.in_tier(Tier::Frontend) {
         if shop.has_another_env_cfg(&new, frontend).await {

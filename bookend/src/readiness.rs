@@ -40,8 +40,10 @@ impl Shop {
         let status = answer.status();
         let body: Value = answer.json().await.unwrap_or_default();
         if body["ready"].is_boolean() && body["replica"].is_null() {
-            let private =
-                async { Ready::fetch(&self.new_caller(member, !member.is_here())?, member, timeouts::REQUEST).await };
+            let private = async {
+                let caller = Caller::for_any_version(&self.secrets_for_calls(!member.is_here())?);
+                Ready::fetch(&caller, member, timeouts::REQUEST).await
+            };
             return private.await.ok_or_else(|| format!("the frontend at {url} does not accept this shop's secrets"));
         }
         serde_json::from_value(body)
@@ -62,12 +64,12 @@ impl Shop {
 
     /// Returns a client with the rights of a replica, if this machine has the secrets.
     pub(crate) fn caller(&self, roster: &Roster, member: &Member) -> Option<Caller> {
-        self.new_caller(member, roster.spans_machines())
+        Some(Caller::new(&self.secrets_for_calls(roster.spans_machines())?, &member.name))
     }
 
-    fn new_caller(&self, member: &Member, encrypt: bool) -> Option<Caller> {
+    pub(crate) fn secrets_for_calls(&self, encrypt: bool) -> Option<Secrets> {
         let secrets = self.has_secrets().then(|| Secrets::open(self.paths.root()))?.ok()?;
-        Some(Caller::new(&Secrets { encrypt, ..secrets }, &member.name))
+        Some(Secrets { encrypt, ..secrets })
     }
 
     /// Returns why a replica does not accept requests; `None` when it does.

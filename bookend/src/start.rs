@@ -15,6 +15,7 @@ use crate::database::{reject_unsafe_postgres, wait_for_postgres};
 use crate::local_start::{Start, prepare_here, start_here};
 use crate::machines::{reached, warn_of_needed_machines};
 use crate::opener::Opener;
+use crate::other_version::{pass_on, warn_of_mixed_versions};
 use crate::out::{say, say_of, warn};
 use crate::programs::Programs;
 use crate::public_address::{self, AddressArgs};
@@ -104,8 +105,8 @@ pub(crate) async fn up_only(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
     if !shop.has_secrets() {
         return Err(Fatal::Usage("this shop has not been opened yet: run `bookend up` without any names".into()));
     }
-    // An update restarts the whole shop, so the replicas run the version that the shop has.
-    crate::other_version::pass_on(shop, std::env::args_os().skip(1))?;
+    // These replicas need the same program as the others.
+    pass_on(shop, std::env::args_os().skip(1))?;
     shop.reject_strangers(&shop.roster()?, &how.only)?;
     let (roster, _) = check(shop, how, Opener::Up).await?;
     let named: Vec<Member> = roster.members().iter().filter(|member| how.includes(member)).cloned().collect();
@@ -172,9 +173,10 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result
     let Some(is_complete) = shop.until_open(&roster, &started).await else {
         return Err(Fatal::Failed("not all replicas are ready: see the errors above".into()));
     };
+    let is_mixed = roster.spans_machines() && warn_of_mixed_versions(shop, &roster).await;
     let (count, seconds) = (started.len(), began.elapsed().as_secs_f64());
     let is_full = shop.warn_of_full_replicas(&roster, &started).await;
-    if is_complete && !is_full {
+    if is_complete && !is_full && !is_mixed {
         say(format_args!("All {count} replicas are ready after {seconds:.1} s."));
     } else {
         say(format_args!("{count} replicas are running after {seconds:.1} s."));

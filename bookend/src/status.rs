@@ -3,6 +3,7 @@
 use crate::handover::stand_in;
 use crate::https::warn_of_unserved_address;
 use crate::machines::warn_of_needed_machines;
+use crate::other_version::{mention_other_program, warn_of_mixed_versions};
 use crate::out::{say, warn};
 use crate::shop::Shop;
 use cluster::{EnvCfgErrors, Member, Roster, Tier};
@@ -25,7 +26,7 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
     roster.look_up_names();
     let (ready, all_ready) = shop.show_replicas(roster.members(), &shop.ready_catalogs(&roster).await).await;
     warn_of_needed_machines(&roster);
-    crate::other_version::mention_other_program(shop);
+    mention_other_program(shop);
     if !all_ready && let Err(error) = shop.reject_lost_data().and_then(|()| serve::fence::check(&shop.paths)) {
         warn(format_args!("bookend: {error}"));
     } else if !all_ready && ready.is_empty() && !shop.is_running() {
@@ -35,7 +36,9 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
     // The shop's own alarm comes only after `alarm_after`.
     let is_full = shop.warn_of_full_replicas(&roster, &ready).await;
     let is_unserved = !ready.is_empty() && warn_of_unserved_address(&roster);
-    let has_alarm = shop.print_alarms(&roster).await || is_full || is_unserved;
+    // A health check must not wait for other machines.
+    let is_mixed = !shop.only_here && warn_of_mixed_versions(shop, &roster).await;
+    let has_alarm = shop.print_alarms(&roster).await || is_full || is_unserved || is_mixed;
     Ok(if all_ready && (!has_alarm || ignore_alarms || shop.only_here) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 

@@ -17,7 +17,7 @@ const POLL: Duration = Duration::from_millis(50);
 
 /// Stops some replicas of a shop that stays open.
 pub(crate) async fn down_only(shop: &Shop, replicas: &[ReplicaName], force: bool) -> Result<(), Fatal> {
-    // The replicas and the other machines run the version that the shop has.
+    // Only the shop's own program can talk to its replicas.
     crate::other_version::pass_on(shop, std::env::args_os().skip(1))?;
     if !force {
         shop.wait_for_order_copies(replicas).await?;

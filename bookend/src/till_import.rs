@@ -66,9 +66,7 @@ struct Part {
     early: u64,
     bad: usize,
     bad_rows: Vec<BadRow>,
-    #[serde(default)]
     unread_columns: Vec<String>,
-    #[serde(default)]
     left_out: Vec<String>,
     needs_from: bool,
     next: Option<String>,

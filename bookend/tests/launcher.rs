@@ -177,14 +177,13 @@ fn habits_from_other_programs_lead_to_the_right_command() {
     for command in ["secrets new", "host invite -p 9000"] {
         assert!(!usage_error(bookend(folder.path()).args(command.split(' '))).contains("`bookend up`"), "{command}");
     }
-    assert_eq!(output_of(bookend(folder.path()).arg("version")), output_of(bookend(folder.path()).arg("--version")));
     assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 0);
 }
 
 #[test]
 fn sourcing_runme_leaves_the_shell_as_it_was() {
     let script =
-        r#"before=$-; . ./runme.sh version; . ./runme.sh start 2>/dev/null; echo "$? ${-#"$before"}${HERE:-}end""#;
+        r#"before=$-; . ./runme.sh --version; . ./runme.sh start 2>/dev/null; echo "$? ${-#"$before"}${HERE:-}end""#;
     let mut bash = Command::new("bash");
     bash.args(["-c", script]).current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."));
     bash.env("BIN_DIR", Path::new(env!("CARGO_BIN_EXE_bookend")).parent().expect("a folder"));
@@ -198,24 +197,6 @@ fn status_in_an_empty_folder_suggests_up() {
     assert!(
         status.status.code() == Some(2) && String::from_utf8_lossy(&status.stderr).contains("`bookend up`"),
         "{status:?}"
-    );
-}
-
-#[test]
-fn the_programs_of_the_tiers_go_on_under_their_old_names() {
-    let folder = tempfile::tempdir().expect("a folder");
-    fs::write(folder.path().join("env.cfg"), include_str!("../../env.cfg")).expect("written");
-    for (name, arguments) in
-        [("catalog", ["roster"].as_slice()), ("order", &["serve", "--help"]), ("cart", &["map", "--help"])]
-    {
-        let link = folder.path().join(name);
-        std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_bookend"), &link).expect("a link");
-        let old = output_of(Command::new(link).args(arguments).current_dir(folder.path()));
-        assert!(old.contains("catalogA catalog 127.0.0.1 8011") || old.contains(&format!("Usage: {name} ")), "{old}");
-        output_of(bookend(folder.path()).arg(name).args(arguments));
-    }
-    assert!(
-        output_of(bookend(folder.path()).args(["serve", "catalog", "--help"])).contains("Usage: bookend catalog serve")
     );
 }
 

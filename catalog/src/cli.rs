@@ -166,11 +166,7 @@ enum Command {
         by: OperatorName,
     },
     /// Print the replicas and frontends of the shop in start order: name, tier, address, port.
-    Roster {
-        /// Only print the digest of this list. `/readyz` shows the digest of the list that a replica has read.
-        #[arg(long)]
-        digest: bool,
-    },
+    Roster,
 }
 
 /// Runs the command in these arguments. The first argument is the program's name.
@@ -255,11 +251,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             let options = retire::Retire { replicas, list, dry_run, although_it_answers, by };
             retire::retire(&shop.configs(Tier::Catalog, None)?, options).await
         }
-        Command::Roster { digest: true } => {
-            println!("{}", shop.roster()?.digest());
-            Ok(())
-        }
-        Command::Roster { digest: false } => {
+        Command::Roster => {
             for member in shop.roster()?.members() {
                 println!("{} {} {} {}", member.name, member.tier, member.host, member.port);
             }

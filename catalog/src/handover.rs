@@ -88,14 +88,7 @@ impl Handovers {
     }
 
     async fn find_stand_in(&self) -> Option<(&Member, ActorId)> {
-        let answers = self.ask_peers().await;
-        // An earlier version lacks the route. It couldn't read a handover, nor any entry after it.
-        let is_outdated =
-            |error: &CallError| matches!(error, CallError::Refused { problem, .. } if problem.status == 404);
-        if answers.iter().any(|(_, answer)| answer.as_ref().is_err_and(is_outdated)) {
-            return None;
-        }
-        answers.into_iter().find_map(|(peer, answer)| Some((peer, answer.ok()??)))
+        self.ask_peers().await.into_iter().find_map(|(peer, answer)| Some((peer, answer.ok()??)))
     }
 
     async fn ask_peers(&self) -> Vec<(&Member, Result<Option<ActorId>, CallError>)> {

@@ -5,7 +5,7 @@
 //! - [`coordinator`], which executes a purchase, and [`catalogs`], the client of the catalog tier;
 //! - [`packing`], [`events`], [`lapse`] and [`tasks`], which serve an order afterwards;
 //! - [`roll_forward`], which finds orders whose customer got no answer;
-//! - [`relist`], which puts the orders of an earlier version into the lists of the desk;
+//! - [`relist`], which fills the desk's lists again after a migration;
 //! - [`closed_actors`], whose sales are refused, and [`full_disk`], which refuses purchases without room;
 //! - [`http`], the endpoints; [`store`], the data; and [`transfer`], which copies them to another database.
 

@@ -1,4 +1,4 @@
-//! Puts the orders of an earlier version into the lists of the desk, while the replica serves.
+//! Fills the desk's lists again after a migration has emptied them, while the replica serves.
 
 use crate::coordinator::Coordinator;
 use futures::future::try_join_all;
@@ -7,16 +7,13 @@ use std::time::Duration;
 
 /// Orders per batch. Purchases wait for it.
 const PART: u32 = 200;
-/// Delay between two checks. During an update, an earlier program may still write to a shared PostgreSQL.
-const INTERVAL: Duration = Duration::from_secs(10);
+const RETRY_DELAY: Duration = Duration::from_secs(10);
 
-/// Lists such orders as long as the replica runs.
-pub(crate) async fn keep_listing(coordinator: Coordinator) {
-    loop {
-        if let Err(error) = relist(&coordinator).await {
-            tracing::warn!(%error, "can't list orders from an earlier version yet");
-        }
-        tokio::time::sleep(INTERVAL).await;
+/// Lists all orders that are in no list. New orders are listed as they are stored.
+pub(crate) async fn list_all(coordinator: Coordinator) {
+    while let Err(error) = relist(&coordinator).await {
+        tracing::warn!(%error, "can't rebuild the lists of orders yet");
+        tokio::time::sleep(RETRY_DELAY).await;
     }
 }
 

@@ -6,7 +6,7 @@ use crate::customer_copies::CustomerCopies;
 use crate::events::Events;
 use crate::http::{self, AppState};
 use crate::missing_customers::{fetch_missing, keep_fetching};
-use crate::relist::keep_listing;
+use crate::relist::list_all;
 use crate::roll_forward::roll_forward;
 use crate::store::{JOURNALLED, KIND, OrderTables};
 use cluster::{Member, Tier};
@@ -52,7 +52,7 @@ pub(crate) async fn serve(mut config: ReplicaConfig, room: Option<SizeLimit>) ->
     show_detail(&readiness, coordinator.clone());
     task::spawn(return_to_service(coordinator.clone(), peers, readiness.clone()));
     let fetching = task::spawn(keep_fetching(coordinator.clone()));
-    let listing = task::spawn(keep_listing(coordinator.clone()));
+    let listing = task::spawn(list_all(coordinator.clone()));
     let rolling = task::spawn(roll_forward(coordinator));
     let drain = async {
         if roster.in_tier(Tier::Order).count() > 1 {

@@ -121,7 +121,7 @@ impl Store {
         self.0.read(move |data| pages::delivered_sales(data, &period)).await
     }
 
-    /// At most `limit` orders of an earlier version that are in no list yet.
+    /// At most `limit` orders that are in no list yet.
     pub(crate) async fn unlisted_orders(&self, limit: u32) -> Result<Vec<OrderId>, ReadError> {
         self.0.read_once(move |data| listing::unlisted(data, limit)).await
     }

@@ -18,7 +18,6 @@ pub(crate) const SHARED: SharedTables = SharedTables {
         replica::SHARED_ROW_CHANGE_TABLE,
         include_str!("../../tables/postgres/2_object_changes.sql"),
     ],
-    works_since: 1,
 };
 
 /// A cart replica's data.

@@ -5,7 +5,6 @@ use super::handover::Home;
 use crate::imports::RecordFile;
 use actix_web::HttpResponse;
 use actix_web::web::{Bytes, Data, Json, Path};
-use domain::message::Message;
 use domain::{Cause, ChangeKind, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::{Insider, Operator, Refusal, clock, input};
@@ -115,27 +114,14 @@ pub(super) async fn open(
 }
 
 #[derive(Deserialize)]
-pub(super) struct ReportQuery {
+pub(super) struct BadRowsQuery {
     /// Maximum bad rows. Default: all that are kept.
     limit: Option<usize>,
-    /// Whether the caller reads messages as values. Earlier releases need their English texts.
-    #[serde(default)]
-    values: bool,
-}
-
-impl ReportQuery {
-    fn convert<'a>(&self, messages: impl Iterator<Item = &'a mut Message>) {
-        for message in messages.filter(|_| !self.values) {
-            *message = Message::text(&message);
-        }
-    }
 }
 
 /// Lists the uploaded files that this replica remembers.
-pub(super) async fn all(_: Insider, app: Data<AppState>, query: input::Query<ReportQuery>) -> Json<Vec<Status>> {
-    let mut all = app.imports.all();
-    query.0.convert(all.iter_mut().flat_map(Status::messages_mut));
-    Json(all)
+pub(super) async fn all(_: Insider, app: Data<AppState>) -> Json<Vec<Status>> {
+    Json(app.imports.all())
 }
 
 #[derive(Deserialize)]
@@ -209,15 +195,8 @@ pub(super) async fn cancel(_: Insider, app: Data<AppState>, id: Path<String>) ->
 }
 
 /// The progress of an import.
-pub(super) async fn status(
-    _: Insider,
-    app: Data<AppState>,
-    id: Path<String>,
-    query: input::Query<ReportQuery>,
-) -> Result<Json<Status>, Refusal> {
-    let mut status = app.imports.status(named(&id)?)?;
-    query.0.convert(status.messages_mut());
-    Ok(Json(status))
+pub(super) async fn status(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<Json<Status>, Refusal> {
+    Ok(Json(app.imports.status(named(&id)?)?))
 }
 
 /// The bad rows of a file.
@@ -225,11 +204,9 @@ pub(super) async fn bad_rows(
     _: Insider,
     app: Data<AppState>,
     id: Path<String>,
-    query: input::Query<ReportQuery>,
+    query: input::Query<BadRowsQuery>,
 ) -> Result<Json<Vec<BadRow>>, Refusal> {
-    let mut rows = app.imports.bad_rows(named(&id)?, query.0.limit.unwrap_or(MAX_BAD))?;
-    query.0.convert(rows.iter_mut().flat_map(|row| [&mut row.place, &mut row.field, &mut row.reason]));
-    Ok(Json(rows))
+    Ok(Json(app.imports.bad_rows(named(&id)?, query.0.limit.unwrap_or(MAX_BAD))?))
 }
 
 pub(super) async fn tags(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<Json<Vec<Tag>>, Refusal> {

@@ -137,7 +137,7 @@ pub(super) async fn change_price_or_stock(
     // The stock first, because that change may be refused.
     if let Some(count) = change.count {
         let count = u64::try_from(count).unwrap_or(0);
-        let take = TakeStock { item: id, count, force: force.0.force, by: change.by.clone(), import: false };
+        let take = TakeStock { item: id, count, force: force.0.force, by: change.by.clone() };
         take_stock(&app, take).await.map_err(ClassicRefusal)?;
     }
     if let Some(delta) = change.delta {
@@ -171,16 +171,12 @@ pub(super) struct TakeStock {
     item: ItemId,
     count: u64,
     force: bool,
-    #[serde(default)]
     by: OperatorName,
-    /// Whether the count comes from a file. Only replicas of earlier versions say so.
-    #[serde(default)]
-    import: bool,
 }
 
 impl TakeStock {
     fn cause(&self) -> Cause {
-        Cause { by: self.by.clone(), way: if self.import { ChangeKind::Import } else { ChangeKind::StockTake } }
+        Cause { by: self.by.clone(), way: ChangeKind::StockTake }
     }
 }
 

@@ -94,30 +94,13 @@ pub(super) async fn related(
     states(app.store.related(book.state, relatives, limit).await)
 }
 
-#[derive(Deserialize)]
-pub(super) struct NumberQuery {
-    /// Whether the caller reads all books of a number. Callers of releases up to 0.3.0 expect the lowest id alone.
-    #[serde(default)]
-    all: bool,
-}
-
-impl NumberQuery {
-    fn respond<K: Ord + serde::Serialize>(&self, found: &BTreeMap<K, BTreeSet<ItemId>>) -> HttpResponse {
-        if self.all {
-            return HttpResponse::Ok().json(found);
-        }
-        HttpResponse::Ok().json(found.iter().map(|(number, ids)| (number, ids.first())).collect::<BTreeMap<_, _>>())
-    }
-}
-
 /// Returns the books of each ISBN. Unknown ISBNs are omitted.
 pub(super) async fn by_isbn(
     _: Insider,
     app: Data<AppState>,
     isbns: input::Json<Vec<Isbn>>,
-    query: input::Query<NumberQuery>,
-) -> Result<HttpResponse, Refusal> {
-    Ok(query.0.respond(&app.store.by_isbn(isbns.0).await?))
+) -> Result<Json<BTreeMap<Isbn, BTreeSet<ItemId>>>, Refusal> {
+    Ok(Json(app.store.by_isbn(isbns.0).await?))
 }
 
 /// Returns the offers of each ISBN that has more than one.
@@ -134,9 +117,8 @@ pub(super) async fn by_sku(
     _: Insider,
     app: Data<AppState>,
     skus: input::Json<Vec<String>>,
-    query: input::Query<NumberQuery>,
-) -> Result<HttpResponse, Refusal> {
-    Ok(query.0.respond(&app.store.by_sku(skus.0).await?))
+) -> Result<Json<BTreeMap<String, BTreeSet<ItemId>>>, Refusal> {
+    Ok(Json(app.store.by_sku(skus.0).await?))
 }
 
 /// Returns the books of one scanned or typed code.

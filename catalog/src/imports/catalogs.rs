@@ -73,7 +73,6 @@ impl Catalogs {
         if keys.is_empty() {
             return Ok(found);
         }
-        let path = &format!("{path}?all=true");
         let calls = self.members.iter().map(|member| self.post::<BTreeMap<K, BTreeSet<ItemId>>>(member, path, keys));
         for (key, items) in try_join_all(calls).await?.into_iter().flatten() {
             found.entry(key).or_default().extend(items);

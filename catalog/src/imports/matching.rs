@@ -216,7 +216,7 @@ impl Matches {
         isbn.and_then(|isbn| self.without_sku(isbn)).map_or(Match::None, |stocked| Match::Known(stocked.id))
     }
 
-    /// Releases up to 0.3.0 have added the copies of a used variant without a number to the book of its ISBN.
+    /// Whether the copies of a used variant, which has no number of the shop's own, may be in stock as the book of its ISBN.
     pub(super) fn may_be_in_stock(&self, book: &FiledBook) -> bool {
         book.fields.is_used()
             && book.fields.sku.as_deref().is_some_and(book_files::is_system_number)
@@ -253,7 +253,7 @@ impl Matches {
         let isbn = book.fields.isbn?;
         let stocked = self.without_sku(isbn)?;
         if book.fields.cost? == stocked.cost.value {
-            // Releases up to 0.3.0 have stored such a row by its ISBN.
+            // The number is only the other system's, so the shop may have got this very book by its ISBN.
             return book_files::is_system_number(sku).then_some(RowRemark::KeyTaken(BookKey::Isbn(isbn), stocked.id));
         }
         book.fields

@@ -1,8 +1,8 @@
 //! Checks and parses the options of an import from the desk.
 
 use book_files::{Mapping, ReadOptions};
+use domain::Problem;
 use domain::message::{ImportError, ValueError};
-use domain::{Problem, ProblemKind};
 use serve::clock;
 use wire::import::ImportOptions;
 
@@ -10,13 +10,6 @@ use wire::import::ImportOptions;
 const MAX_NAME: usize = 200;
 
 pub(super) fn check(options: &ImportOptions) -> Result<(), Problem> {
-    if options.is_typed {
-        return Err(Problem::definite(
-            503,
-            ProblemKind::CatalogUnavailable,
-            "Update this frontend before saving a book's details.",
-        ));
-    }
     if options.is_count && !options.supplier.is_empty() {
         return Err(Problem::invalid_value("is_count", ImportError::ListAsCount));
     }

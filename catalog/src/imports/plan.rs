@@ -117,7 +117,7 @@ impl ResolvedFields {
 /// what it says.
 fn keep_texts(book: &mut FiledBook, stored: Option<&ItemState>) {
     let (row, Some(stored)) = (&mut book.fields, stored.filter(|_| book.id.is_none())) else { return };
-    // Earlier versions stored the title and the subtitle of a record as one title.
+    // A file without a column for subtitles may have given both as one title.
     if let (Some(title), Some(subtitle)) = (&row.title, &row.subtitle)
         && stored.title.value == format!("{title}: {subtitle}")
     {

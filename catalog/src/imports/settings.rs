@@ -55,7 +55,7 @@ impl SettingsSource {
         supplier: Option<&str>,
     ) -> Result<Preparation, Message> {
         let settings = self.read().await;
-        let promotion_rules = settings.as_ref().and_then(|settings| settings.promotion_rules.clone());
+        let promotion_rules = settings.as_ref().map(|settings| settings.promotion_rules.clone());
         if reading.answers.imports_sales == Some(true) && promotion_rules.is_none() {
             return Err(Message::text("sales can't be imported while no frontend is responding; start the shop first"));
         }

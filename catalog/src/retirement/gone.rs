@@ -6,7 +6,8 @@ use cluster::{Member, ReplicaName};
 use domain::sale::RecordedSale;
 use domain::{Problem, ProblemKind, timeouts};
 use journal::{ActorId, Head, Held};
-use replica::{HeadsReport, Published};
+use replica::{CatchUpError, HeadsReport, Published};
+use serve::CallError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use wire::evidence::{LastSales, LastSalesRequest};
@@ -49,8 +50,12 @@ impl Answers {
                     answers.living.insert(actor, peer.name.to_string());
                     answers.reports.push(report);
                 }
+                // It is running, and may be selling the very units that a retirement would take over.
+                Err(CatchUpError::ReplicaError(error @ CallError::OtherVersion { .. })) => {
+                    return Err(refused(format!("{error}: give all replicas the same version first")));
+                }
                 Err(_) if missing_is_fine => (),
-                Err(error) => silent.push((peer, error)),
+                Err(error) => silent.push((peer, error.to_string())),
             }
         }
         peers.load_names().await?;
@@ -64,16 +69,16 @@ impl Answers {
     }
 }
 
-async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, String> {
+async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, CatchUpError> {
     let mut attempt = 1;
     loop {
         let report: Result<HeadsReport, _> = peers.caller.get(peer, paths::JOURNAL_HEADS, timeouts::REQUEST).await;
         match report {
             Ok(report) => {
-                peers.links.catch_up_with(peer).await.map_err(|error| error.to_string())?;
+                peers.links.catch_up_with(peer).await?;
                 return Ok(report);
             }
-            Err(error) if attempt >= most => return Err(error.to_string()),
+            Err(error) if attempt >= most => return Err(error.into()),
             Err(_) => tokio::time::sleep(PAUSE).await,
         }
         attempt += 1;

@@ -95,8 +95,6 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/3_balance.sql"),
             include_str!("../../tables/postgres/4_block_reasons.sql"),
         ],
-        // Earlier programs can't read journal entries with a book's series or handle.
-        works_since: 5,
     }),
     export: replica::Export { table: "cover", rows: covers::export, rows_by_key: covers::export_by_hash, layout: None },
     own_table: "item",

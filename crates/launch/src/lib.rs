@@ -17,7 +17,7 @@ pub use attached::{AttachedGroup, attach, end_with_parent};
 pub use config::env_cfg;
 pub use log::rotate_log;
 pub use ports::Ports;
-pub use process::{Signal, process_exists, send_signal};
+pub use process::{Signal, send_signal};
 pub use program::Program;
 pub use restart::RestartDelay;
 pub use run_dir::{ALONE, RunDir, RunLock, SUPERVISE, running_shops};

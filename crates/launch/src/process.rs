@@ -1,6 +1,6 @@
 //! Processes of the system: their arguments, their environment, and signals to them.
 
-use rustix::process::{Pid, geteuid, kill_process, test_kill_process};
+use rustix::process::{Pid, geteuid, kill_process};
 use std::fs;
 use std::io::ErrorKind;
 use std::os::unix::fs::MetadataExt as _;
@@ -20,11 +20,6 @@ const MAX_MISMATCHES: u32 = 4;
 /// Sends a signal to a process; returns false when there is none with this id.
 pub fn send_signal(pid: u32, signal: Signal) -> bool {
     pid_of(pid).is_some_and(|pid| kill_process(pid, signal).is_ok())
-}
-
-/// Whether there is a process with this id.
-pub fn process_exists(pid: u32) -> bool {
-    pid_of(pid).is_some_and(|pid| test_kill_process(pid).is_ok())
 }
 
 fn pid_of(pid: u32) -> Option<Pid> {

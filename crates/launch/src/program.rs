@@ -38,8 +38,8 @@ impl Program {
         std::env::current_exe().map(Self)
     }
 
-    /// Returns a command of the launcher, such as `bookend backup`, for a replica to run. It is of the replica's release, also
-    /// if an update has replaced the file, or if the file has the name of a tier.
+    /// Returns a command of the launcher, such as `bookend backup`, for a replica to run. It runs the same program as
+    /// the replica, even if the file has been replaced.
     pub fn own_command() -> io::Result<Command> {
         let Self(path) = Self::current()?;
         let mut command = Command::new(if path.is_file() { &path } else { Path::new(OWN_PROGRAM) });

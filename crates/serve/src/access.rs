@@ -9,9 +9,9 @@ use crate::framing::leave_out_chunks;
 use crate::head_timeout::Exchange;
 use crate::origin::https_address;
 use crate::recent::Responses;
-use crate::reply::{Explanation, restyle};
+use crate::reply::{Explanation, Refusal, restyle};
 use crate::request_id::{self, RequestId};
-use crate::{arriving, guard};
+use crate::{arriving, guard, version};
 use actix_web::body::{BoxBody, MessageBody};
 use actix_web::dev::{Service, ServiceRequest, ServiceResponse, Transform, forward_ready};
 use actix_web::http::StatusCode;
@@ -99,13 +99,9 @@ where
         let is_crowded = crate::is_crowded(request.request());
         let exchange = connection.map(Exchange::begin);
         let id = RequestId::choose(request.headers().get(request_id::HEADER));
-        let address = https_address(request.request())
-            .filter(|_| !PROBES.contains(&request.path()) && !request.path().starts_with(CHALLENGE_PREFIX));
-        let answer = match address {
-            Some(address) => {
-                let moved = HttpResponse::PermanentRedirect().insert_header((LOCATION, address)).finish();
-                ready(Ok(request.into_response(moved))).left_future()
-            }
+        let names_cluster = request.headers().contains_key(guard::CLUSTER_HEADER);
+        let answer = match intercept(request.request()) {
+            Some(response) => ready(Ok(request.into_response(response))).left_future(),
             None => {
                 self.inner.call(request).map(|answer| answer.map(ServiceResponse::map_into_boxed_body)).right_future()
             }
@@ -131,6 +127,9 @@ where
             log(&response, duration);
             let headers = response.headers_mut();
             headers.insert(HeaderName::from_static(request_id::HEADER), id.header());
+            if names_cluster {
+                headers.insert(HeaderName::from_static(version::HEADER), HeaderValue::from_static(version::VERSION));
+            }
             headers.insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
             if !headers.contains_key(CONTENT_SECURITY_POLICY) {
                 headers.insert(CONTENT_SECURITY_POLICY, HeaderValue::from_static(DEFAULT_CONTENT_POLICY));
@@ -142,6 +141,16 @@ where
         })
         .boxed_local()
     }
+}
+
+/// Returns the response to a request that must reach no handler: it comes from another version, or belongs at the HTTPS address.
+fn intercept(request: &HttpRequest) -> Option<HttpResponse> {
+    if let Err(problem) = version::check_request(request) {
+        return Some(HttpResponse::from_error(Refusal(problem)));
+    }
+    let address = https_address(request)
+        .filter(|_| !PROBES.contains(&request.path()) && !request.path().starts_with(CHALLENGE_PREFIX))?;
+    Some(HttpResponse::PermanentRedirect().insert_header((LOCATION, address)).finish())
 }
 
 /// Wakes an idle process, except for monitoring and for the polls of idle replicas.

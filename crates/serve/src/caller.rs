@@ -15,7 +15,7 @@ pub(crate) use error::Failure;
 use crate::expiry::{self, Uptimes};
 use crate::guard::{CLUSTER_HEADER, REPLICA_HEADER, RESTORE_HEADER};
 use crate::health::Ready;
-use crate::{request_id, tls};
+use crate::{request_id, tls, version};
 use bytes::Bytes;
 use cluster::{Member, ReplicaName, Secrets};
 use contacts::Contacts;
@@ -51,6 +51,8 @@ pub struct Caller {
     contacts: Arc<Contacts>,
     /// Whether the replicas are on several machines, so that calls have to be encrypted.
     encrypts: bool,
+    /// Whether it reads the responses of any version.
+    accepts_any_version: bool,
     answer_bytes: usize,
     uptimes: Uptimes,
 }
@@ -66,21 +68,32 @@ pub(crate) enum Attempt {
 pub(crate) struct Answer {
     pub(crate) status: u16,
     pub(crate) body: Vec<u8>,
+    version: Option<String>,
 }
 
 impl Caller {
-    /// A client that sends the token of its cluster and the name `me`.
+    /// A client that sends the token of its cluster, the name `me` and its [`version`].
     pub fn new(secrets: &Secrets, me: &ReplicaName) -> Self {
-        let mut token = header_value(&format!("Bearer {}", secrets.token.expose()));
-        token.set_sensitive(true);
-        let mut headers = HeaderMap::from_iter([
-            (AUTHORIZATION, token),
-            (CLUSTER_HEADER.parse().expect("a header's name"), header_value(&secrets.cluster.to_string())),
-            (REPLICA_HEADER.parse().expect("a header's name"), header_value(me.as_str())),
-        ]);
+        let mut headers = HeaderMap::new();
+        headers.insert(CLUSTER_HEADER, header_value(&version::append_to(secrets.cluster)));
+        headers.insert(REPLICA_HEADER, header_value(me.as_str()));
         if let Some(restore) = secrets.restore() {
             headers.insert(RESTORE_HEADER, restore.at_ms.into());
         }
+        Self::with_headers(secrets, headers)
+    }
+
+    /// A client for the few calls that have to work with a shop of any version: reading its state, and closing it.
+    pub fn for_any_version(secrets: &Secrets) -> Self {
+        let mut headers = HeaderMap::new();
+        headers.insert(CLUSTER_HEADER, header_value(&secrets.cluster.to_string()));
+        Self { accepts_any_version: true, ..Self::with_headers(secrets, headers) }
+    }
+
+    fn with_headers(secrets: &Secrets, mut headers: HeaderMap) -> Self {
+        let mut token = header_value(&format!("Bearer {}", secrets.token.expose()));
+        token.set_sensitive(true);
+        headers.insert(AUTHORIZATION, token);
         let tls = tls::client(secrets);
         // Each new connection looks its host name up again.
         let new_client = move || {
@@ -95,8 +108,13 @@ impl Caller {
                 .build()
                 .expect("this client needs nothing from its surroundings")
         };
-        let contacts = Arc::new(Contacts::new(new_client));
-        Self { contacts, encrypts: secrets.encrypt, answer_bytes: MAX_ANSWER_BYTES, uptimes: Uptimes::default() }
+        Self {
+            contacts: Arc::new(Contacts::new(new_client)),
+            encrypts: secrets.encrypt,
+            accepts_any_version: false,
+            answer_bytes: MAX_ANSWER_BYTES,
+            uptimes: Uptimes::default(),
+        }
     }
 
     /// Returns the longest round trip to a replica that this client probes. It includes the delays of a busy machine.
@@ -194,8 +212,16 @@ impl Caller {
         &self.contacts
     }
 
+    pub(crate) fn check_version(&self, to: &Member, answer: &Answer) -> Result<(), CallError> {
+        if self.accepts_any_version {
+            return Ok(());
+        }
+        version::check_response(to, answer.status, answer.version.as_deref())
+    }
+
     /// Parses the answer to a probe, and stores the uptime in it.
     pub(crate) fn read_state(&self, to: &Member, answer: &Answer) -> Option<Ready> {
+        self.check_version(to, answer).ok()?;
         let state: Ready = serde_json::from_slice(&answer.body).ok()?;
         if state.replica == to.name.as_str() {
             self.uptimes.heard(&to.name, state.uptime_ms);
@@ -284,6 +310,7 @@ impl Caller {
             let (member, answer_bytes) = (to.clone(), self.answer_bytes);
             let answer = RunOn::new(async move { exchange(&member, request, deadline, answer_bytes).await });
             let answer = answer.await.map_err(|failure| failure.error)?;
+            self.check_version(to, &answer)?;
             if (200..300).contains(&answer.status) {
                 Ok(answer.body)
             } else {
@@ -315,7 +342,8 @@ async fn exchange(
     let exchange = async {
         let response = request.send().await.map_err(|error| Failure::unsent(to, error))?;
         let status = response.status().as_u16();
-        Ok(Answer { status, body: read_body(to, response, answer_bytes).await? })
+        let version = response.headers().get(version::HEADER).and_then(|value| value.to_str().ok()).map(str::to_owned);
+        Ok(Answer { status, body: read_body(to, response, answer_bytes).await?, version })
     };
     tokio::time::timeout(deadline, exchange).await.unwrap_or_else(|_| Err(CallError::timed_out(to, deadline).into()))
 }
@@ -354,7 +382,7 @@ fn json_body<B: Serialize + ?Sized>(to: &Member, body: &B) -> Result<Bytes, Call
     serde_json::to_vec(body).map(Bytes::from).map_err(|error| CallError::malformed(to, &error))
 }
 
-/// Converts an id, token or name, which consist of letters and digits.
+/// Converts an id, token, name or version.
 fn header_value(value: &str) -> HeaderValue {
-    HeaderValue::from_str(value).expect("letters and digits are valid in a header value")
+    HeaderValue::from_str(value).expect("printable ASCII is valid in a header value")
 }

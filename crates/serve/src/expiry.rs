@@ -52,16 +52,14 @@ pub fn with_deadline<F: Future>(deadline: Instant, work: F) -> impl Future<Outpu
 
 /// Runs a step of a purchase with the deadline of its caller. A request without one gets the time of a whole purchase.
 pub fn within_request<F: Future>(request: &HttpRequest, work: F) -> impl Future<Output = F::Output> + use<F> {
-    let text = request.headers().get(DEADLINE_HEADER).and_then(|value| value.to_str().ok());
-    // An earlier version sends only the validity, and waits no longer than that.
-    let until_deadline = |validity: Validity| Validity {
-        lasts: text.and_then(|ms| ms.parse().ok()).unwrap_or(validity.lasts),
-        ..validity
-    };
-    let validity =
-        Validity::from_headers(request.headers()).map(until_deadline).zip(request.app_data::<web::Data<Readiness>>());
-    let left = validity.map(|(validity, readiness)| validity.time_left(readiness.uptime_ms()));
+    let left = time_to_deadline(request);
     with_deadline(Instant::now() + left.unwrap_or(Duration::MAX).min(timeouts::PURCHASE), work)
+}
+
+fn time_to_deadline(request: &HttpRequest) -> Option<Duration> {
+    let lasts = request.headers().get(DEADLINE_HEADER)?.to_str().ok()?.parse().ok()?;
+    let validity = Validity { lasts, ..Validity::from_headers(request.headers())? };
+    Some(validity.time_left(request.app_data::<web::Data<Readiness>>()?.uptime_ms()))
 }
 
 /// Returns the deadline of the current task.

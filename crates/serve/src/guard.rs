@@ -8,21 +8,21 @@
 use crate::connection_slots::Connection;
 use crate::reply::ErrorStyle;
 use crate::server::Link;
-use crate::{forwarded, request_id};
+use crate::{forwarded, request_id, version};
 use actix_web::dev::Payload;
 use actix_web::http::header::{AUTHORIZATION, HeaderMap};
 use actix_web::{FromRequest, HttpRequest, web};
-use cluster::{ClusterId, Secrets, Token};
+use cluster::{Secrets, Token};
 use domain::{Problem, ProblemKind};
 use std::future::{Ready, ready};
 use std::net::Ipv4Addr;
 use std::rc::Rc;
 use subtle::ConstantTimeEq;
 
-/// The header with the cluster's id, in each call between tiers.
+/// The header with the cluster's id, in each call between tiers. A replica appends its [`version`].
 pub const CLUSTER_HEADER: &str = "bookend-cluster";
 
-/// The header with the name of the calling replica. It is for the log only and gives no rights.
+/// The header with the name of the calling replica. It gives no rights.
 pub const REPLICA_HEADER: &str = "bookend-replica";
 
 /// The header with the time of the last restore that the calling replica knows.
@@ -148,7 +148,7 @@ fn check_headers(headers: &HeaderMap, secrets: &Secrets, audience: Audience) -> 
 pub(crate) fn same_cluster(headers: &HeaderMap, secrets: &Secrets) -> Result<bool, Problem> {
     let ours = &secrets.cluster;
     let Some(named) = headers.get(CLUSTER_HEADER) else { return Ok(false) };
-    let same = named.to_str().ok().and_then(|text| text.parse::<ClusterId>().ok()).is_some_and(|id| id == *ours);
+    let same = named.to_str().is_ok_and(|value| version::split(value).0 == Some(*ours));
     let restore_ms = headers.get(RESTORE_HEADER).and_then(|value| value.to_str().ok()?.parse().ok());
     if same && headers.contains_key(REPLICA_HEADER) && restore_ms != secrets.restore().map(|restore| restore.at_ms) {
         let detail = "The shop was restored from a backup, and one of these two replicas is from before that.";

@@ -13,7 +13,7 @@ use crate::endpoint::{Endpoint, at};
 use crate::fence::RestoreProof;
 use crate::guard::same_cluster;
 use crate::reply::Refusal;
-use crate::{Caller, telemetry};
+use crate::{Caller, telemetry, version};
 use actix_web::{HttpRequest, HttpResponse, web};
 use cluster::{Member, ReplicaName, Roster, Secrets};
 use parking_lot::Mutex;
@@ -79,6 +79,9 @@ pub struct Ready {
     pub ready: bool,
     /// The name of the replica.
     pub replica: String,
+    /// Its version of Bookend.
+    #[serde(default = "version::unnamed")]
+    pub version: String,
     /// The id of its cluster.
     pub cluster: String,
     /// The digest of the env.cfg that it read at its start, see [`cluster::Roster::digest`]; empty if unknown.
@@ -251,6 +254,7 @@ impl Readiness {
         Ready {
             ready: reasons.is_empty(),
             replica: self.0.replica.to_string(),
+            version: version::VERSION.to_owned(),
             cluster: secrets.cluster.to_string(),
             roster: self.0.roster.lock().clone(),
             uptime_ms: self.uptime_ms(),
@@ -270,7 +274,6 @@ impl fmt::Debug for Readiness {
     }
 }
 
-/// Ignores poisoning: each change is one step, so a panic leaves the data valid.
 /// The media type of `/metrics`, the text format of Prometheus.
 pub const METRICS: &str = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -314,7 +317,7 @@ fn check_access(request: &HttpRequest, secrets: &Secrets) -> Result<(), domain::
 }
 
 impl Ready {
-    /// Asks a replica as another replica would; `None` if it does not answer, or has other secrets.
+    /// Asks a replica with the cluster's token; `None` if it does not answer, or has other secrets.
     pub async fn fetch(caller: &Caller, member: &Member, timeout: Duration) -> Option<Self> {
         let answer = tokio::time::timeout(timeout, caller.probe(member)).await.ok()?.ok()?;
         serde_json::from_slice(&answer.body).ok()

@@ -46,6 +46,7 @@ pub mod stand_in;
 pub mod telemetry;
 mod tls;
 mod unread;
+pub mod version;
 
 pub use access::LogOnlyFailures;
 pub use arriving::arrives_within;

@@ -37,7 +37,7 @@ struct Identity {
 
 impl Authority {
     fn from_secrets(secrets: &Secrets) -> Self {
-        // A machine that has missed a restore has another authority, whichever version it runs.
+        // A machine that has missed a restore has another authority.
         let restore = secrets.restore().map_or_default(|restore| restore.to_string());
         let seed = blake3::derive_key(KEY_PURPOSE, [secrets.token.expose(), &restore].concat().as_bytes());
         let key = PrivatePkcs8KeyDer::from([PKCS8_HEADER.as_slice(), &seed].concat());

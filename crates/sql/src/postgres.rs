@@ -52,8 +52,6 @@ pub struct SharedTables {
     pub schema: &'static str,
     /// The statements for each version. Append only.
     pub steps: &'static [&'static str],
-    /// The first version of the tables whose programs can use these, too. So replicas can be updated one after the other.
-    pub works_since: usize,
 }
 
 impl Postgres {
@@ -90,7 +88,7 @@ impl Postgres {
     /// # Errors
     /// If the tables belong to a later version of this program, the database does not fit, or the server refuses.
     pub fn open(&self, tables: SharedTables) -> Result<()> {
-        let SharedTables { schema, steps, works_since } = tables;
+        let SharedTables { schema, steps } = tables;
         self.check_encoding()?;
         self.session.run(async |_: &mut PgConnection| self.servers.reject_shared_sessions().await)?;
         // Several replicas may start at once.
@@ -109,10 +107,9 @@ impl Postgres {
                     works_since bigint not null); insert into version values (1, 0, 0)",
             )?;
         }
-        let stored = self.script("select version, works_since from version")?;
-        let stored = stored.first().map(Row::from).ok_or(Error::NoRow)?;
-        let (version, oldest) = (stored.get::<usize>("version")?, stored.get::<usize>("works_since")?);
-        if oldest > steps.len() {
+        let stored = self.script("select version from version")?;
+        let version: usize = stored.first().map(Row::from).ok_or(Error::NoRow)?.get("version")?;
+        if version > steps.len() {
             return Err(Error::Unusable(format!(
                 "the tables in {schema} have version {version}, but this program only supports up to {}: run a later \
                  version",
@@ -121,7 +118,8 @@ impl Postgres {
         }
         for (before, step) in steps.iter().enumerate().skip(version) {
             let after = before + 1;
-            self.script(&format!("{step}; update version set version = {after}, works_since = {works_since}"))?;
+            // Releases up to 0.7.0 decide by `works_since` whether they can use the tables.
+            self.script(&format!("{step}; update version set version = {after}, works_since = {after}"))?;
         }
         self.commit()
     }

@@ -102,7 +102,7 @@ pub struct AlarmReport {
 }
 
 impl AlarmReport {
-    /// Reads the field `alarms` of a frontend's details. It skips the kinds of later versions.
+    /// Reads the field `alarms` of a frontend's details. It skips the kinds that this program doesn't know.
     pub fn from_detail(detail: &Value) -> Vec<Self> {
         let alarms = detail.get("alarms").and_then(Value::as_array).into_iter().flatten();
         alarms.filter_map(|alarm| Self::deserialize(alarm).ok()).collect()

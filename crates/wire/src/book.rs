@@ -57,7 +57,6 @@ pub struct BookEntry {
     pub price: Money,
     pub units: u32,
     /// The book of which this is another copy. The entry then gives only its number, price, shelf and condition.
-    #[serde(default)]
     pub original: Option<ItemId>,
     pub by: OperatorName,
 }

@@ -16,7 +16,6 @@ pub struct ChangeQuery {
     /// Maximum changes of the response.
     pub limit: u32,
     /// Only the listed entries with this text in them, which must not have `%`, `_` or quotes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub containing: Option<String>,
 }
 
@@ -31,7 +30,6 @@ pub struct NoteRequest<T> {
     /// The book, if it is about one.
     pub item: Option<ItemId>,
     pub text: T,
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "domain::message::if_known")]
     pub note: Option<Note>,
 }
 
@@ -46,7 +44,7 @@ pub enum Writer {
     StaffFile,
     /// The list of the supplier with this number.
     List(u32),
-    /// The file that added the book without copies. Earlier releases did not record whether that was a supplier's list.
+    /// The file that added the book without copies. The record doesn't say whether that was a supplier's list.
     FirstFile,
 }
 
@@ -58,10 +56,7 @@ pub struct Writers {
     pub topic: Writer,
     pub price: Writer,
     pub on_sale: Writer,
-    #[serde(default)]
     pub subtitle: Writer,
-    #[serde(default)]
     pub series: Writer,
-    #[serde(default)]
     pub volume: Writer,
 }

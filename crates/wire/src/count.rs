@@ -15,7 +15,6 @@ pub struct ShelfStock {
     /// The copies of orders that are not packed yet.
     pub ordered: u64,
     /// Whether all of these copies have yet to come.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_promised: bool,
 }
 
@@ -58,7 +57,6 @@ pub struct BookCount {
     /// The copies that should have been there when the count began, if known.
     pub expected: Option<u64>,
     /// Whether the number is what the publisher has promised, and the shelf has none.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_promise: bool,
 }
 

@@ -52,9 +52,6 @@ pub struct ImportOptions {
     /// The encoding of a text file, such as `windows-1250`; empty if it is to be detected.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub encoding: String,
-    /// Marks the form of a book from a frontend of 0.3.0. It is refused: read as a file, its texts would change.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_typed: bool,
     #[serde(default, skip_serializing_if = "Answers::is_empty")]
     pub answers: Answers,
     /// The [`Preview::digest`] that the operator has confirmed. If the effect is another one by now, the file is only checked.
@@ -203,22 +200,6 @@ pub struct Status {
 impl Status {
     pub fn is_being_undone(&self) -> bool {
         self.undo.as_ref().is_some_and(|undo| undo.phase == UndoPhase::Running)
-    }
-
-    pub fn messages_mut(&mut self) -> impl Iterator<Item = &mut Message> {
-        let reason = if let Phase::Stopped(reason) = &mut self.phase { Some(reason) } else { None };
-        let lists = [
-            &mut self.left_out,
-            &mut self.not_counted,
-            &mut self.skipped_rows,
-            &mut self.deletions.first,
-            &mut self.notes,
-        ];
-        let preview = self
-            .preview
-            .iter_mut()
-            .flat_map(|preview| [&mut preview.titles, &mut preview.conflicts, &mut preview.deletions.first]);
-        lists.into_iter().chain(preview).flatten().chain(reason)
     }
 }
 

@@ -33,9 +33,7 @@ pub struct StockAdjustment {
     /// The name by which a repetition is detected.
     pub reference: String,
     /// Whether added copies were returned or found. Unlike a delivery, they don't replace promised ones.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_restock: bool,
-    #[serde(default)]
     pub by: OperatorName,
 }
 
@@ -127,9 +125,7 @@ pub struct BookListRequest {
     /// The part of the books.
     pub filter: BookFilter,
     /// Only the books on this shelf; empty for all.
-    #[serde(default)]
     pub shelf: String,
-    #[serde(default)]
     pub sort: BookSort,
     /// The number of books before the page.
     pub offset: u32,
@@ -146,7 +142,6 @@ pub struct BookListPage {
     /// The number of sold-out books; `None` while the search index is built.
     pub sold_out: Option<u64>,
     /// The same for books with a sale price.
-    #[serde(default)]
     pub sale_prices: Option<u64>,
     pub archived: u64,
 }

@@ -1,7 +1,6 @@
 //! The paths that tiers call on each other.
 //!
 //! Route tables and callers use the same constant. A path with a parameter has a function that fills it in.
-//! Replicas of different versions run side by side during an update, so paths never change.
 
 use domain::customer::CustomerId;
 use domain::{ItemId, OrderNumber};
@@ -94,7 +93,7 @@ pub const READ_WRITERS: &str = "/internal/changes/writers";
 
 // Catalogs: stock and sales.
 
-/// Sells a batch of purchases. The path has its name from the first release.
+/// Sells a batch of purchases.
 pub const SELL: &str = "/internal/reserve";
 /// Sells one purchase, which may wait for units of other catalogs.
 pub const SELL_PATIENTLY: &str = "/internal/reserve/alone";
@@ -169,7 +168,7 @@ pub const NEXT_COVERS: &str = "/internal/imports/{id}/covers/next";
 pub const STAND_IN: &str = "/internal/handover/stand-in";
 /// Takes a [`HandBack`](crate::handover::HandBack).
 pub const HAND_BACK: &str = "/internal/handover/back";
-/// Announces that all catalogs are about to stop, so that none hands over.
+/// Announces that all catalogs are about to stop, so that none hands over. The launcher sends it to any version, so it must not change.
 pub const CLOSING: &str = "/internal/handover/closing";
 
 // Catalogs: retirements.
@@ -277,10 +276,6 @@ pub const PUSH_ITEMS: &str = "/internal/items";
 pub const EXCHANGE_SIGN_OUTS: &str = "/internal/sign-outs";
 /// Reads the [`ImportSettings`](crate::import::ImportSettings), or stores the layout of a supplier's list.
 pub const IMPORT_SETTINGS: &str = "/internal/import-settings";
-/// The tax rates among them, for catalogs of earlier releases.
-pub const TAX_RATES: &str = "/internal/tax-rates";
-/// The names of the suppliers among them, for the same.
-pub const SUPPLIERS: &str = "/internal/suppliers";
 
 /// Returns [`ITEM`] with its parameter.
 pub fn item(id: ItemId) -> String {

@@ -32,7 +32,6 @@ pub struct PromotionRequest {
     pub changes: Vec<PromotionChange>,
     pub by: OperatorName,
     /// The id of the [bulk sale](domain::ChangeKind::BulkSale) of which this is a part.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bulk: Option<u64>,
 }
 

@@ -1,6 +1,6 @@
 //! The details that replicas report in `/readyz`, as frontends, peers and the launcher read them.
 //!
-//! A replica of another version or tier may lack any field. A field is optional where that must not be read as zero.
+//! `bookend status` reads them from any replica at an address, so any field may be missing. A field is optional where that must not be read as zero.
 
 use crate::currency::ShopCurrency;
 use crate::retirement::StrandedAlarm;
@@ -97,11 +97,6 @@ impl CatalogDetail {
     pub fn reports_outage(detail: &Value) -> bool {
         detail["misses_peer"] == true || detail["stranded"]["units"].as_u64().is_some_and(|units| units > 0)
     }
-
-    /// Whether the catalog's version stores a currency. Then it reports the field even if none is recorded.
-    pub fn supports_currency(detail: &Value) -> bool {
-        detail.get("currency").is_some()
-    }
 }
 
 /// The details of an order replica.
@@ -177,12 +172,6 @@ mod tests {
             "stranded": {"units": 0, "command": "", "settling": false},
         });
         assert_eq!(json!(CatalogDetail::from_json(&detail)), detail);
-    }
-
-    #[test]
-    fn unrecorded_currency_differs_from_unsupported_one() {
-        assert!(CatalogDetail::supports_currency(&json!(CatalogDetail::default())));
-        assert!(!CatalogDetail::supports_currency(&json!({"titles": 2})));
     }
 
     #[test]

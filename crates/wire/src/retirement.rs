@@ -21,10 +21,8 @@ pub struct RetirementRequest {
     pub dry_run: bool,
     /// Also retire a replica that is running.
     pub although_it_answers: bool,
-    #[serde(default)]
     pub by: OperatorName,
     /// Only these actors of the replicas, which the caller knows to be gone. If it is empty, all former actors.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub actors: BTreeSet<ActorId>,
 }
 
@@ -42,7 +40,6 @@ pub struct Done {
     /// The number of sales that were cancelled, because another replica had sold the same order.
     pub twice: u64,
     /// The books whose adopted sales need more units than the journals show. Their stock is unknown until they are counted.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub lost_deliveries: BTreeSet<ItemId>,
     /// Whether another call is needed.
     pub unfinished: bool,
@@ -96,7 +93,6 @@ pub struct Stranded {
     /// The number of those units.
     pub units: u64,
     /// Whether its replica has lost the data or left the shop. Otherwise the replica is only silent, and may still be selling.
-    #[serde(default)]
     pub is_lost: bool,
 }
 

@@ -17,17 +17,12 @@ pub struct SearchRequest {
     /// Only available books, or only sold-out ones.
     pub available: Option<bool>,
     /// Only books of this author, in any spelling of the name.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub author: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub series: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<Format>,
     /// Only used books, or only the others.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub used: Option<bool>,
     /// Only books with a reduced price.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub reduced: bool,
     /// The order: `relevance`, `price`, `-price`, `title`, `newest` or `volume`.
     pub sort: Option<String>,
@@ -36,7 +31,6 @@ pub struct SearchRequest {
     /// The `next` of the previous page; `None` for the first page.
     pub cursor: Option<String>,
     /// Whether the offers of an ISBN are one result.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub by_title: bool,
 }
 
@@ -45,7 +39,6 @@ pub struct SearchRequest {
 pub struct SearchResult<B = ItemState> {
     pub books: Vec<B>,
     /// Whether each result of a search by title is the only offer of its ISBN. The frontend then skips its call for offers.
-    #[serde(default)]
     pub has_single_offers: bool,
     /// The number of books on all pages.
     pub total: u64,
@@ -58,7 +51,6 @@ pub struct SearchResult<B = ItemState> {
     /// If no book has the words as typed: the corrected words, as spelled in the first result.
     pub meant: Option<String>,
     /// Whether the books have only some of the words, because no book has all.
-    #[serde(default)]
     pub partial: bool,
     /// If no book has all words: the words that occur in no book, and have no similar word either.
     pub unknown: Vec<String>,
@@ -87,13 +79,10 @@ pub struct Facets {
     /// The number of sold-out books.
     pub sold_out: u64,
     /// By format, without books of unknown format.
-    #[serde(default)]
     pub formats: Vec<Choice>,
     /// The number of used books.
-    #[serde(default)]
     pub used: u64,
     /// The number of books that are not used copies.
-    #[serde(default)]
     pub not_used: u64,
 }
 

@@ -159,7 +159,7 @@ impl OrderWebhook {
         Ok(changes.has_more)
     }
 
-    /// A position of 0.6, or of a new address, doesn't say what the receiver has heard. Then a restore is news until staff dismiss it.
+    /// A new position doesn't say what the receiver has heard. Then a restore is news until staff dismiss it.
     fn unannounced_restore(&self, position: &WebhookPosition) -> Option<Restore> {
         let notice = self.shop.system.restore.as_ref()?;
         let is_news = position.restore_ms.map_or_else(|| notice.is_open(), |at_ms| at_ms != notice.restore().at_ms);

@@ -76,8 +76,6 @@ fn internal_endpoints() -> Vec<Endpoint> {
             .read(import_settings::read)
             .put(import_settings::store_layout)
             .example(r#"{"supplier":"Example Wholesale","layout":{"header":"0"}}"#),
-        internal(paths::within_scope(paths::TAX_RATES)).read(import_settings::tax_rates),
-        internal(paths::within_scope(paths::SUPPLIERS)).read(import_settings::suppliers),
     ]
 }
 

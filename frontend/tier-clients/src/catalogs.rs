@@ -216,8 +216,7 @@ impl Catalogs {
 
     /// Returns the books with this ISBN, by id.
     pub async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Vec<ItemId>, CatalogsError> {
-        let found: BTreeMap<String, Vec<ItemId>> =
-            self.find_number(&format!("{}?all=true", paths::READ_ISBNS), &isbn.to_string()).await?;
+        let found: BTreeMap<String, Vec<ItemId>> = self.find_number(paths::READ_ISBNS, &isbn.to_string()).await?;
         Ok(found.into_values().flatten().collect())
     }
 
@@ -246,8 +245,8 @@ impl Catalogs {
 
     /// Returns the book with this SKU.
     pub async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
-        let found: BTreeMap<String, ItemId> = self.find_number(paths::READ_SKUS, sku).await?;
-        Ok(found.into_values().next())
+        let found: BTreeMap<String, Vec<ItemId>> = self.find_number(paths::READ_SKUS, sku).await?;
+        Ok(found.into_values().flatten().next())
     }
 
     /// Returns the books that a scanned or typed code names.

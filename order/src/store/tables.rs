@@ -68,8 +68,6 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/6_customer_changes.sql"),
             include_str!("../../tables/13_taxes_of_sales.sql"),
         ],
-        // Earlier programs would list orders by other rules, and can't read all events.
-        works_since: 9,
     }),
     export: replica::Export {
         table: "customer",

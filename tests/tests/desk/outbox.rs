@@ -51,7 +51,11 @@ async fn deferred_and_slow_mails_hold_up_neither_other_mails_nor_invoices() {
     wait_until(TASK_TIMEOUT, "two connections", two_mails).await;
     // At the order replica, because the desk would issue the invoice itself.
     let step = format!("/internal/orders/{}/step", deferred.integer("/number"));
-    let pack = service.shop.operator().as_replica(Method::POST, "orderA", &step).json(&json!({"to": "packed"}));
+    let pack = service
+        .shop
+        .operator()
+        .as_replica(Method::POST, "orderA", &step)
+        .json(&json!({"to": "packed", "by": "", "lines": []}));
     tests::Answer::to(pack).await.has_status(200);
     service.shows(&format!("/orders/{}", deferred.string("/uuid")), "/documents/").await;
     assert_eq!(service.smtp.mails().len(), 2, "a third connection is open");

@@ -31,9 +31,10 @@ async fn today_lists_orders_whose_two_sales_disagree() {
     })
     .await;
     shop.wait_for_agreement(TASK_TIMEOUT).await;
-    let [packing, shipping, cancel] = ["packed", "shipped", "cancelled"].map(|to| json!({"to": to}));
+    let [packing, shipping, cancel] =
+        ["packed", "shipped", "cancelled"].map(|to| json!({"to": to, "by": "", "lines": []}));
     let (packed, shipped) = ([packing.clone()], [packing, shipping]);
-    let reduced = [json!({"to": "cancelled", "lines": [{"item": 1, "copies": 1}]})];
+    let reduced = [json!({"to": "cancelled", "by": "", "lines": [{"item": 1, "copies": 1}]})];
     let cancelled = [cancel];
     // Half A sells three copies of book 1. Each case has its steps, the book and steps of half B, and what staff then read.
     let cases: [(&[Value], u32, &[Value], &str); 4] = [

@@ -104,7 +104,9 @@ async fn sales_from_lost_deliveries_are_kept_and_flagged_for_recount() {
     // The copies of a cancelled order return, and a later retirement does not take its sale for a lost one.
     let step = format!("/internal/orders/{}/step", bought[0].uuid);
     let cancel = shop.operator().as_replica(Method::POST, "orderA", &step);
-    tests::Answer::to(cancel.json(&serde_json::json!({"to": "cancelled"}))).await.has_status(200);
+    tests::Answer::to(cancel.json(&serde_json::json!({"to": "cancelled", "by": "", "lines": []})))
+        .await
+        .has_status(200);
     assert_eq!(shop.get("catalogB", "/item/1").await.integer("/item/0/count"), 7);
     let again = done(&shop, "catalog", &["retire", "catalogA", "--dry-run"]).await;
     assert!(again.contains("0 units of 0 titles, and 0 sales") && !again.contains("Count"), "{again}");
@@ -141,7 +143,7 @@ async fn a_retirement_is_refused_while_a_replica_that_may_know_more_is_down() {
     assert!(list.contains("not retired"), "nothing was changed: {list}");
     done(&shop, "catalog", retire).await;
     let elsewhere = shop.operator().request(Method::POST, taker[1], "/internal/retire");
-    let request = serde_json::json!({"replicas": ["catalogC"], "dry_run": true, "although_it_answers": false});
+    let request = serde_json::json!({"replicas": ["catalogC"], "dry_run": true, "although_it_answers": false, "by": "", "actors": []});
     let elsewhere = tests::Answer::to(elsewhere.json(&request)).await;
     assert!(
         elsewhere.status == 409 && elsewhere.text.contains(taker[0]),

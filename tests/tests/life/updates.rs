@@ -2,10 +2,11 @@
 
 use crate::installation::Installation;
 use crate::shop_backups::{add_to_env_cfg, names_in};
-use crate::{buys, buys_the_rest, passes_its_checks, stock};
+use crate::{buys, buys_the_rest, passes_its_checks, refused, shares, shop_with, stock};
+use actix_web::{App, HttpResponse, HttpServer, middleware, web};
 use std::fs::{self, File};
 use std::time::{Duration, SystemTime};
-use tests::commands::{RECIPIENT, beside, done};
+use tests::commands::{RECIPIENT, beside, done, output_text};
 use tests::counter::wait_for_stock;
 use tests::desk::{at_desk, saves_backup_key};
 use tests::gift_cards::GiftCard;
@@ -225,4 +226,28 @@ async fn a_replica_that_starts_alone_backs_up_before_it_migrates() {
     let is_gone = async || (!cart.exists()).then_some(()).ok_or_else(String::new);
     tests::wait_until(Duration::from_secs(10), "the old backup is deleted", is_gone).await;
     assert!(catalog.exists());
+}
+
+#[tokio::test]
+async fn a_replica_of_another_version_is_reported_and_not_retired() {
+    let shop = shop_with(20).await;
+    shares(&shop).await;
+    let mut state = shop.get("catalogB", "/readyz").await.json();
+    state["version"] = "99.0.0".into();
+    shop.kill("catalogB").await;
+    let other_version = HttpServer::new(move || {
+        let state = state.clone();
+        App::new()
+            .wrap(middleware::DefaultHeaders::new().add(("Bookend-Version", "99.0.0")))
+            .route("/readyz", web::get().to(move || std::future::ready(web::Json(state.clone()))))
+            .default_service(web::to(HttpResponse::ServiceUnavailable))
+    });
+    let address = shop.roster().member("catalogB").expect("listed").address();
+    tokio::spawn(other_version.workers(1).disable_signals().bind(address).expect("its port is free").run());
+
+    let status = shop.bookend(&["status"]).await;
+    assert_eq!(status.status.code(), Some(1));
+    let own = format!("{}: catalogA", env!("CARGO_PKG_VERSION"));
+    assert_has(&output_text(&status), &["different versions", &own, "99.0.0: catalogB", "`bookend up`"]);
+    assert_has(&refused(&shop, "catalog", &["retire", "catalogB"]).await, &["catalogB has version 99.0.0"]);
 }

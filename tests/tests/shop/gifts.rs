@@ -196,8 +196,10 @@ async fn a_gift_whose_order_was_cancelled_can_be_given_again() {
     let first = give_item(&ada, &to_give, &page, "4").await.has_status(303).header("location").to_owned();
     let order = first.rsplit('/').next().expect("an id");
     let step = format!("/internal/orders/{order}/step");
-    let cancel =
-        shop.operator().as_replica(Method::POST, "orderA", &step).json(&serde_json::json!({"to": "cancelled"}));
+    let cancel = shop
+        .operator()
+        .as_replica(Method::POST, "orderA", &step)
+        .json(&serde_json::json!({"to": "cancelled", "by": "", "lines": []}));
     Answer::to(cancel).await.has_status(200);
     let page = ben.opens(&to_give).await;
     assert_lacks_wording(&page.text, &["Already taken"]);

@@ -98,6 +98,8 @@ problem_kinds! {
     WrongRole = "wrong-role",
 
     // Replicas and calls between them.
+    /// The caller and the replica have different versions.
+    OtherVersion = "other-version",
     /// The replica is still checking its identity.
     Starting = "starting",
     Stopping = "stopping",

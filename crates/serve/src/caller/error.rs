@@ -1,5 +1,6 @@
 //! Errors of calls between replicas, by what the caller can do next.
 
+use crate::version::VERSION;
 use cluster::{Member, ReplicaName};
 use domain::{Problem, ProblemKind};
 use public_api::classic;
@@ -41,7 +42,14 @@ pub enum CallError {
         /// The problem in the response, as far as it could be parsed. Boxed to keep results small.
         problem: Box<Problem>,
     },
-    /// An invalid response, from another version or another program. The call may have had an effect.
+    /// The replica has refused, because it has another version. It is running, and has its data. Ask another replica.
+    #[error("{to} has version {version}, not {VERSION}")]
+    OtherVersion {
+        /// The replica that was called.
+        to: ReplicaName,
+        version: String,
+    },
+    /// An invalid response, such as one from another program. The call may have had an effect.
     #[error("the response sent by {to} cannot be read: {reason}")]
     Malformed {
         /// The replica that was called.
@@ -61,7 +69,7 @@ impl CallError {
     /// Whether the call certainly had no effect. If false, only a retry with the same key is safe.
     pub fn definite(&self) -> bool {
         match self {
-            Self::Unreachable { .. } | Self::Busy { .. } => true,
+            Self::Unreachable { .. } | Self::Busy { .. } | Self::OtherVersion { .. } => true,
             Self::TimedOut { .. } | Self::Broken { .. } | Self::Malformed { .. } => false,
             Self::Refused { problem, .. } => problem.definite,
         }
@@ -70,7 +78,11 @@ impl CallError {
     /// Whether another replica may succeed. Unless the error is [`Self::definite`], ask it with the same key.
     pub fn worth_another_replica(&self) -> bool {
         match self {
-            Self::Unreachable { .. } | Self::TimedOut { .. } | Self::Broken { .. } | Self::Busy { .. } => true,
+            Self::Unreachable { .. }
+            | Self::TimedOut { .. }
+            | Self::Broken { .. }
+            | Self::Busy { .. }
+            | Self::OtherVersion { .. } => true,
             Self::Refused { problem, .. } => problem.status >= 500,
             Self::Malformed { .. } => false,
         }
@@ -80,7 +92,7 @@ impl CallError {
     pub fn shows_it_is_down(&self) -> bool {
         match self {
             Self::Unreachable { .. } | Self::TimedOut { .. } | Self::Broken { .. } => true,
-            Self::Refused { .. } | Self::Malformed { .. } | Self::Busy { .. } => false,
+            Self::Refused { .. } | Self::Malformed { .. } | Self::Busy { .. } | Self::OtherVersion { .. } => false,
         }
     }
 
@@ -96,6 +108,7 @@ impl CallError {
             | Self::TimedOut { to, .. }
             | Self::Broken { to, .. }
             | Self::Refused { to, .. }
+            | Self::OtherVersion { to, .. }
             | Self::Malformed { to, .. }
             | Self::Busy { to } => to,
         }
@@ -160,6 +173,7 @@ impl From<CallError> for Problem {
         match error {
             CallError::Refused { problem, .. } => *problem,
             CallError::Unreachable { .. } => Self::definite(503, ProblemKind::Unreachable, text),
+            CallError::OtherVersion { .. } => Self::definite(503, ProblemKind::OtherVersion, text),
             CallError::Busy { .. } => Self::definite(503, ProblemKind::Busy, text),
             CallError::TimedOut { .. } | CallError::Broken { .. } | CallError::Malformed { .. } => {
                 Self::uncertain(503, ProblemKind::NoAnswer, text)
@@ -230,6 +244,7 @@ mod tests {
             (CallError::TimedOut { to: to(), after_ms: 1 }, false, true, true),
             (CallError::Broken { to: to(), reason: reason() }, false, true, true),
             (CallError::Malformed { to: to(), reason: reason() }, false, false, false),
+            (CallError::OtherVersion { to: to(), version: "9.0.0".into() }, true, true, false),
             (CallError::Busy { to: to() }, true, true, false),
             (refused(404, true), true, false, false),
             (refused(503, true), true, true, false),

@@ -99,7 +99,7 @@ pub enum CertificateFault {
     /// The key is that of another certificate.
     #[error("the key does not belong to the certificate")]
     KeyMismatch,
-    /// A fault that only a later version knows.
+    /// A fault that this program doesn't know.
     #[error("the certificate can't be used")]
     #[serde(other)]
     Other,

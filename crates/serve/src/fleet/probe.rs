@@ -4,7 +4,7 @@
 //! may also be lost, so further probes join it, after pauses that grow.
 
 use super::table::{Finding, Table};
-use crate::caller::{Answer, Caller, Failure};
+use crate::caller::{Answer, CallError, Caller, Failure};
 use crate::health::Ready;
 use cluster::Member;
 use futures::stream::{FuturesUnordered, StreamExt as _};
@@ -120,7 +120,7 @@ pub(super) async fn look(caller: &Caller, member: &Member) -> Finding {
 }
 
 fn silence(member: &Member, patience: Duration) -> Finding {
-    Finding::Silent { reason: crate::CallError::timed_out(member, patience).to_string() }
+    Finding::Silent { reason: CallError::timed_out(member, patience).to_string() }
 }
 
 fn interpret(caller: &Caller, member: &Member, answer: Result<Answer, Failure>, took: Duration) -> Finding {
@@ -128,6 +128,9 @@ fn interpret(caller: &Caller, member: &Member, answer: Result<Answer, Failure>, 
         Ok(answer) => answer,
         Err(failure) => return Finding::Down { reason: failure.error.to_string() },
     };
+    if let Err(error @ CallError::OtherVersion { .. }) = caller.check_version(member, &answer) {
+        return Finding::NotReady { reason: error.to_string(), report: None };
+    }
     let rtt_us = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
     match caller.read_state(member, &answer) {
         // Another replica of this cluster uses that port. It must not get requests for this one's stock.

@@ -156,7 +156,7 @@ async fn replicas_from_before_and_after_a_restore_refuse_each_other() {
             let shop = shop(server);
             let ask = async |secrets| caller(secrets).get::<String>(&shop.member, "/replicas", TIMEOUT).await;
             assert!(ask(server).await.is_ok());
-            // Between machines the handshake fails, which an earlier version needs no check for.
+            // Between machines, the handshake fails already.
             assert_eq!(matches!(ask(client).await.unwrap_err(), serve::CallError::Refused { .. }), !old.encrypt);
             shop.stop().await;
         }

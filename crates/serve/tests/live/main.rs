@@ -15,3 +15,4 @@ mod stage;
 mod stopping;
 #[cfg(target_os = "linux")]
 mod unread;
+mod versions;

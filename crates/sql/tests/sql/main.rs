@@ -1,4 +1,4 @@
 //! Tests with real databases.
 
 mod connections;
-mod rolling_update;
+mod migration;

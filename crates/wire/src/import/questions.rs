@@ -126,7 +126,7 @@ pub struct Answers {
     pub allow_tenfold: bool,
     pub same_isbn: Option<SameIsbn>,
     pub allow_empty: bool,
-    // Catalogs of earlier releases refuse the following fields, so they are sent only if they are set.
+    // The following fields are left out unless they are set: the shop's settings store the answers for each supplier's files.
     /// The name of the column with the selling price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price_column: Option<String>,

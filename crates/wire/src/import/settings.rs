@@ -13,9 +13,7 @@ pub struct ImportSettings {
     /// The shop's country, as an ISO 3166 code.
     pub country: Option<String>,
     pub suppliers: Vec<SupplierSettings>,
-    /// `None` from a frontend of an earlier release.
-    #[serde(default, rename = "sale_rules")]
-    pub promotion_rules: Option<PromotionRules>,
+    pub promotion_rules: PromotionRules,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

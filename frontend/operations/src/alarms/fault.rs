@@ -76,7 +76,7 @@ pub(super) type Machine = Option<String>;
 /// A text in each language, by its tag.
 pub(super) type Translations = BTreeMap<String, String>;
 
-/// Returns the text in a language, or in its base if it comes from a release without that language.
+/// Returns the text in a language, or in its base if it is missing.
 pub(super) fn translate(translations: &Translations, language: Language) -> Option<&String> {
     translations.get(language.tag()).or_else(|| translations.get(language.base().language().tag()))
 }

@@ -16,7 +16,6 @@ const MAX_COPY_AGE_MS: u64 = 30 * DAY_MS;
 
 /// What one frontend knows of the backups on its machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Report {
     /// The backups in its directory, newest first; `None` if that can't be read.
     pub(super) files: Option<Vec<BackupFile>>,

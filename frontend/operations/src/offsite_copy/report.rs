@@ -27,7 +27,6 @@ pub struct Report {
     /// Whether the last job has brought the bucket up to date.
     is_current: bool,
     /// Whether files are gone from the bucket, and no new base has made up for them yet.
-    #[serde(default)]
     has_gap: bool,
     increment_failure: Option<Failure>,
     base_failure: Option<Failure>,

@@ -87,10 +87,6 @@ impl Currency {
     /// Returns whether a catalog has answered.
     async fn name_to_catalog(&self, named: &str) -> bool {
         for catalog in self.catalogs.view().iter().filter(|seen| is_ready(seen)) {
-            // Catalogs of earlier versions store no currency.
-            if !CatalogDetail::supports_currency(&catalog.detail) {
-                return true;
-            }
             let response: Result<ShopCurrency, _> =
                 self.caller.post(&catalog.member, paths::CURRENCY, &named, REQUEST_TIMEOUT).await;
             let Ok(stored) = response else { continue };

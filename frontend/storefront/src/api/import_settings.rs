@@ -3,11 +3,9 @@
 use actix_web::web::{Data, Json};
 use domain::Problem;
 use domain::supplier::Supplier;
-use domain::tax::{TaxClass, TaxRate};
 use serve::{Insider, Refusal, input};
 use settings::{SaveError, Setting, SettingsForm};
 use shop::Shop;
-use std::collections::BTreeMap;
 use text::ENGLISH;
 use wire::import::{ImportSettings, LayoutRequest, SupplierSettings};
 
@@ -23,7 +21,7 @@ pub(super) async fn read(_: Insider, shop: Data<Shop>) -> Result<Json<ImportSett
     Ok(Json(ImportSettings {
         tax_rates: taxes.rates.into_iter().map(|(class, tax)| (class, tax.rate)).collect(),
         country: settings.country().map(|country| country.to_string()),
-        promotion_rules: Some(settings.promotion_rules()),
+        promotion_rules: settings.promotion_rules(),
         suppliers: settings.suppliers().iter().map(supplier).collect(),
     }))
 }
@@ -46,16 +44,4 @@ pub(super) async fn store_layout(
             Err(Problem::invalid("layout", "the settings can't be saved with this layout").into())
         }
     }
-}
-
-pub(super) async fn tax_rates(
-    shop: Data<Shop>,
-    insider: Insider,
-) -> Result<Json<BTreeMap<TaxClass, TaxRate>>, Refusal> {
-    Ok(Json(read(insider, shop).await?.0.tax_rates))
-}
-
-pub(super) async fn suppliers(insider: Insider, shop: Data<Shop>) -> Result<Json<Vec<String>>, Refusal> {
-    let suppliers = read(insider, shop).await?.0.suppliers;
-    Ok(Json(suppliers.into_iter().filter_map(|supplier| supplier.names.into_iter().next()).collect()))
 }

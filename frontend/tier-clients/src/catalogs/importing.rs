@@ -44,12 +44,12 @@ impl Catalogs {
     /// # Errors
     /// 404 if there is no such import or no such catalog; 503 if the catalog does not answer.
     pub async fn import(&self, catalog: &str, id: Uuid) -> Result<Status, Problem> {
-        self.ask_of_import(catalog, &format!("{}?values=true", paths::import_status(id))).await
+        self.ask_of_import(catalog, &paths::import_status(id)).await
     }
 
     /// Returns at most `most` invalid rows of an import, with the reason for each.
     pub async fn bad_rows(&self, catalog: &str, id: Uuid, most: usize) -> Result<Vec<BadRow>, Problem> {
-        self.ask_of_import(catalog, &format!("{}?values=true&limit={most}", paths::import_bad_rows(id))).await
+        self.ask_of_import(catalog, &format!("{}?limit={most}", paths::import_bad_rows(id))).await
     }
 
     /// Checks or imports an uploaded file again, with other options.
@@ -89,7 +89,7 @@ impl Catalogs {
         let ready = self.fleet().ready();
         let calls = ready.iter().map(|member| async move {
             let all: Result<Vec<Status>, _> =
-                self.replicas.caller().get(member, &format!("{}?values=true", paths::IMPORTS), timeouts::REQUEST).await;
+                self.replicas.caller().get(member, paths::IMPORTS, timeouts::REQUEST).await;
             all.unwrap_or_default().into_iter().map(|status| (member.name.to_string(), status)).collect::<Vec<_>>()
         });
         let mut all: Vec<_> = futures::future::join_all(calls).await.into_iter().flatten().collect();

@@ -29,19 +29,11 @@ impl Catalogs {
     /// # Errors
     /// The refusal of the last catalog that was asked, or 503.
     pub async fn note(&self, cause: &Cause, item: Option<ItemId>, note: &Note) -> Result<(), Problem> {
-        let request = |value| NoteRequest { cause: cause.clone(), item, text: note.to_string(), note: value };
+        let request = NoteRequest { cause: cause.clone(), item, text: note.to_string(), note: Some(note.clone()) };
         let mut answer = Err(Problem::from(CatalogsError(self.fleet().summary())));
-        let ready = self.ready_in_turn();
-        // A catalog of 0.3.0 takes only the text.
-        let requests = [Some(note.clone()), None].map(request);
-        let attempts: Vec<_> =
-            requests.iter().flat_map(|request| ready.iter().map(move |member| (request, member))).collect();
-        for (request, member) in attempts {
-            if request.note.is_none() && answer.as_ref().is_err_and(|problem| problem.status >= 500) {
-                break;
-            }
+        for member in self.ready_in_turn() {
             let noted: Result<(), _> =
-                self.replicas.caller().post(member, paths::NOTE_CHANGE, request, timeouts::REQUEST).await;
+                self.replicas.caller().post(&member, paths::NOTE_CHANGE, &request, timeouts::REQUEST).await;
             answer = match noted {
                 Ok(()) => return Ok(()),
                 Err(CallError::Refused { problem, .. }) => Err(*problem),

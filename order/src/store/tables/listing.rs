@@ -88,7 +88,7 @@ fn title_words(order: &Order) -> Vec<(String, u32)> {
     words
 }
 
-/// At most `limit` orders of an earlier version that are in no list yet.
+/// At most `limit` orders that are in no list yet.
 pub(crate) fn unlisted(from: &dyn Data, limit: u32) -> sql::Result<Vec<OrderId>> {
     all(from, UNLISTED, [limit], |row| parsed(row, "id"))
 }

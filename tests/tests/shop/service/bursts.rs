@@ -58,14 +58,6 @@ async fn buy(shop: &Cluster, guest: usize) {
 }
 
 #[tokio::test]
-async fn the_released_route_stores_one_customer() {
-    let shop = Cluster::builder().carts(0).start().await;
-    let path = paths::customer(CustomerId(Uuid::new_v4()));
-    Answer::to(shop.operator().as_replica(Method::PUT, "orderA", &path).body("sealed")).await.has_status(200);
-    assert_eq!(Answer::to(shop.operator().as_replica(Method::GET, "orderA", &path)).await.text, "sealed");
-}
-
-#[tokio::test]
 async fn both_order_replicas_have_a_customer_before_the_catalog_decides() {
     let shop = Cluster::pairs().in_files().start().await;
     let buy = async || {

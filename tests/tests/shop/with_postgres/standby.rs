@@ -24,7 +24,9 @@ async fn a_withdrawal_is_not_confirmed_until_the_standby_has_it() {
     let bought = operator.buys("orderA", 1, 1, "first").await.expect("it is sold");
     assert_eq!(bought.copies, 2);
     let order = format!("/internal/orders/{}", bought.uuid);
-    let pack = operator.as_replica(Method::POST, "orderA", &format!("{order}/step")).json(&json!({"to": "packed"}));
+    let pack = operator
+        .as_replica(Method::POST, "orderA", &format!("{order}/step"))
+        .json(&json!({"to": "packed", "by": "", "lines": []}));
     Answer::to(pack).await.has_status(200);
     let withdraw = || {
         let request = operator.as_replica(Method::POST, "orderA", &format!("{order}/event"));
