@@ -15,18 +15,12 @@ const QUICK: i32 = 5;
 /// A content coding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Coding {
-    /// Preferred.
     Brotli,
-    /// For older clients.
+    /// Browsers accept Brotli only over HTTPS.
     Gzip,
 }
 
 impl Coding {
-    /// Returns the best coding in a header `Accept-Encoding`. A weight of zero means that the client does not accept it.
-    pub fn accepted(header: &str) -> Option<Self> {
-        [Self::Brotli, Self::Gzip].into_iter().find(|coding| accepts(header, coding.name()))
-    }
-
     /// Returns the name of the coding in headers.
     pub fn name(self) -> &'static str {
         match self {
@@ -63,34 +57,9 @@ impl Coding {
     }
 }
 
-fn accepts(accepted: &str, coding: &str) -> bool {
-    accepted.split(',').any(|one| {
-        let mut parts = one.split(';').map(str::trim);
-        let named = parts.next().is_some_and(|name| name.eq_ignore_ascii_case(coding));
-        let refused = parts.any(|weight| weight.strip_prefix("q=").is_some_and(|q| q.parse() == Ok(0.0)));
-        named && !refused
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::Coding;
-
-    #[test]
-    fn clients_get_the_best_coding_that_they_accept() {
-        for (accepted, coding) in [
-            ("gzip, deflate, br, zstd", Some(Coding::Brotli)),
-            ("gzip;q=1, BR ; q=0.1", Some(Coding::Brotli)),
-            ("br;q=0, gzip;q=0.5", Some(Coding::Gzip)),
-            ("GZIP ; q=1", Some(Coding::Gzip)),
-            ("gzip;q=0", None),
-            ("gzip; q=0.000, br;q=0", None),
-            ("x-gzip, brotli", None),
-            ("", None),
-        ] {
-            assert_eq!(Coding::accepted(accepted), coding, "{accepted}");
-        }
-    }
 
     #[test]
     fn what_would_grow_is_not_compressed() {

@@ -1,24 +1,26 @@
 //! Compresses responses for clients that accept it.
 //!
-//! Brotli is preferred to gzip, whatever order the browser names them in. The framework's own middleware uses the first one
-//! named, and sends no length. Streams (events, long files) are not compressed.
+//! actix's `Compress` has a fixed, low quality, with which a page weighs a sixth more. Streams (events, long files) are not
+//! compressed.
 //!
 //! The compressed length reveals something about secrets in the same response, such as a form's token next to search words that
 //! an attacker chose. The attacker would have to watch the connection and make the visitor's browser send thousands of requests
 //! with its cookie. The shop's cookies are `SameSite`, so another site could only do that by opening one window after another.
 
-use actix_web::Error;
 use actix_web::body::{BoxBody, MessageBody};
 use actix_web::dev::{ServiceRequest, ServiceResponse};
-use actix_web::http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, HeaderMap, HeaderValue, VARY};
+use actix_web::http::header::{AcceptEncoding, CONTENT_ENCODING, CONTENT_TYPE, Encoding, HeaderMap, HeaderValue, VARY};
 use actix_web::middleware::Next;
+use actix_web::{Error, HttpMessage as _, HttpRequest};
 use compression::Coding;
 
 /// Minimum size of a compressed body, in bytes. Smaller ones fit into one packet anyway.
 const MIN_BYTES: usize = 256;
+
 /// Returns the best coding that the client accepts.
-pub fn accepted_coding(headers: &HeaderMap) -> Option<Coding> {
-    Coding::accepted(headers.get(ACCEPT_ENCODING)?.to_str().ok()?)
+pub fn accepted_coding(request: &HttpRequest) -> Option<Coding> {
+    let encoding = request.get_header::<AcceptEncoding>()?.negotiate([Encoding::brotli(), Encoding::gzip()].iter())?;
+    Some(if encoding == Encoding::brotli() { Coding::Brotli } else { Coding::Gzip })
 }
 
 /// Compresses text responses, except streams and those that are compressed already.
@@ -30,7 +32,7 @@ where
     if response.headers().contains_key(CONTENT_ENCODING) || !is_text(response.headers()) {
         return Ok(response);
     }
-    let coding = accepted_coding(response.request().headers());
+    let coding = accepted_coding(response.request());
     Ok(response.map_body(|head, body| {
         let bytes = match body.try_into_bytes() {
             Ok(bytes) if bytes.len() >= MIN_BYTES => bytes,
@@ -57,7 +59,7 @@ fn is_text(headers: &HeaderMap) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use actix_web::http::header::CONTENT_LENGTH;
+    use actix_web::http::header::{ACCEPT_ENCODING, CONTENT_LENGTH};
     use actix_web::middleware::from_fn;
     use actix_web::test::{TestRequest, call_service, init_service};
     use actix_web::{App, HttpResponse, web};

@@ -236,8 +236,7 @@ async fn file(request: HttpRequest, name: Path<String>) -> HttpResponse {
     let (stem, kind) = (parts.next().unwrap_or_default(), parts.next_back().unwrap_or_default());
     let is_it = |file: &&File| file.name.split_once('.') == Some((stem, kind));
     match SERVED.iter().find(is_it) {
-        // A page from before an update may request the old name. It gets the current file, which the browser may cache only
-        // briefly.
+        // A page that a browser has stored may name another hash. It gets this file, which must not stay under that name.
         Some(file) => {
             answer(&request, file, if file.href.ends_with(name.as_str()) { CACHE_FOREVER } else { CACHE_ONE_MINUTE })
         }
@@ -286,7 +285,7 @@ async fn robots(request: HttpRequest) -> HttpResponse {
 fn answer(request: &HttpRequest, file: &File, keep: &'static str) -> HttpResponse {
     let mut answer = HttpResponse::Ok();
     answer.insert_header((CONTENT_TYPE, file.media)).insert_header((CACHE_CONTROL, keep));
-    let coding = accepted_coding(request.headers());
+    let coding = accepted_coding(request);
     match coding.and_then(|coding| Some((coding, file.compressed(coding)?))) {
         Some((coding, compressed)) => {
             answer.insert_header((VARY, "accept-encoding")).insert_header((CONTENT_ENCODING, coding.name()));
