@@ -62,29 +62,13 @@ fn own_endpoints() -> Vec<Endpoint> {
             .read(objects::get)
             .operator()
             .put(objects::put)
-            .operator()
-            .example(r#"{"object":{"type":"counters","items":{"4294967000":{"count":1}}}}"#),
-        at("/layout")
-            .read(layout::show)
-            .operator()
-            .put(layout::change)
-            .operator()
-            .example(r#"{"holders":{"cartA":{"host":"127.0.0.1","weight":0}},"by":"crush"}"#),
+            .operator(),
+        at("/layout").read(layout::show).operator().put(layout::change).operator(),
         at("/layout/objects").read(layout::objects).operator(),
-        internal(paths::EXCHANGE_LAYOUTS).post(layout::exchange).example(r#"{"layouts":null,"birth":"x"}"#),
-        internal(paths::READ_OBJECTS)
-            .body_up_to(OBJECTS_BYTES)
-            .log_only_failures()
-            .post(objects::read)
-            .example(r#"[{"key":"cart/x"}]"#),
-        internal(paths::MERGE_OBJECTS)
-            .body_up_to(OBJECTS_BYTES)
-            .log_only_failures()
-            .post(objects::merge)
-            .example(r#"[{"key":"fuzz/x","object":{"type":"counters","vv":[["00000000000000000000000000000001",1]],"items":{"4294967000":[[0,1,1]]}}}]"#),
-        internal(paths::FORGET_OBJECTS).post(objects::forget).example(
-            r#"[{"key":"fuzz/x","digest":"0000000000000000000000000000000000000000000000000000000000000000"}]"#,
-        ),
+        internal(paths::EXCHANGE_LAYOUTS).post(layout::exchange),
+        internal(paths::READ_OBJECTS).body_up_to(OBJECTS_BYTES).log_only_failures().post(objects::read),
+        internal(paths::MERGE_OBJECTS).body_up_to(OBJECTS_BYTES).log_only_failures().post(objects::merge),
+        internal(paths::FORGET_OBJECTS).post(objects::forget),
         internal(paths::KEYS_OF_CATEGORY).get(objects::of_category),
         internal(paths::KEYS_OF_KIND).get(objects::of_kind),
         internal(paths::BUCKET_DIGESTS).get(digests::buckets),

@@ -1,6 +1,6 @@
 //! All HTTP operations of all tiers, as listed by `bookend routes`, for tests that call every address.
 
-use crate::bookend;
+use crate::{Cluster, bookend};
 use cluster::Tier;
 use serde_json::Value;
 use std::sync::LazyLock;
@@ -36,8 +36,6 @@ pub struct Endpoint {
     pub guard: Guard,
     /// The form of its error responses.
     pub style: Style,
-    /// A valid request body, about books that do not exist. Empty if the operation takes none.
-    pub body: String,
 }
 
 /// Returns all operations.
@@ -72,8 +70,12 @@ impl Endpoint {
                 "page" => Style::Page,
                 _ => Style::Problem,
             },
-            body: text(&listed["example"]),
         }
+    }
+
+    /// Returns its name in `request_bodies.txt`, such as `catalog PUT /item/{id}`.
+    fn name(&self) -> String {
+        format!("{} {} {}", self.tier.as_str(), self.methods[0], self.path)
     }
 
     /// Returns the address with `with` in place of each parameter.
@@ -94,6 +96,44 @@ impl Endpoint {
     pub fn writes(&self) -> bool {
         self.methods.iter().any(|method| !matches!(method.as_str(), "GET" | "HEAD"))
     }
+}
+
+/// A valid request body for each operation that takes one.
+#[derive(Clone, Debug)]
+pub struct Bodies {
+    openapi: Value,
+}
+
+impl Bodies {
+    /// Takes the examples of the shop's OpenAPI document, and those in `request_bodies.txt` for all other operations.
+    ///
+    /// # Panics
+    /// If that file names an operation that does not exist.
+    pub async fn from_shop(shop: &Cluster) -> Self {
+        for (operation, _) in listed_bodies() {
+            assert!(endpoints().iter().any(|endpoint| endpoint.name() == operation), "no route is {operation}");
+        }
+        Self { openapi: shop.get("frontend", "/api/openapi.json").await.has_status(200).json() }
+    }
+
+    /// Returns the body for an operation; empty if it takes none.
+    pub fn get(&self, endpoint: &Endpoint) -> String {
+        let described = &self.openapi["paths"][&endpoint.path][endpoint.methods[0].to_lowercase()];
+        let example = &described["requestBody"]["content"]["application/json"]["example"];
+        if endpoint.tier == Tier::Frontend && !example.is_null() {
+            return example.to_string();
+        }
+        match listed_bodies().find(|(operation, _)| *operation == endpoint.name()) {
+            Some((_, body)) => body.into(),
+            // The other forms check their token before they look at any other field.
+            None if endpoint.style == Style::Page && endpoint.writes() => "token=x".into(),
+            None => String::new(),
+        }
+    }
+}
+
+fn listed_bodies() -> impl Iterator<Item = (&'static str, &'static str)> {
+    include_str!("request_bodies.txt").lines().filter_map(|line| line.split_once(": "))
 }
 
 const ACTOR: &str = "00000000000000000000000000000001";

@@ -3,7 +3,7 @@
 //! Each request records whether it is valid HTTP and whether it still matches its endpoint: the required answer depends on
 //! both.
 
-use crate::endpoints::{Endpoint, Guard};
+use crate::endpoints::{Bodies, Endpoint, Guard, Style};
 use crate::raw;
 use journal::{ActorId, Body, Head, Run};
 use rand::rngs::SmallRng;
@@ -36,6 +36,7 @@ pub struct Source {
     rng: SmallRng,
     /// The secrets to send; without them, the generator sends invalid ones or none.
     credentials: Option<Credentials>,
+    bodies: Bodies,
 }
 
 const METHODS: [&str; 12] =
@@ -104,8 +105,8 @@ const ODD_HEADERS: [(&str, &str); 16] = [
 
 impl Source {
     /// Returns a generator of requests, from a stranger or with the cluster's secrets.
-    pub fn new(seed: u64, credentials: Option<Credentials>) -> Self {
-        Self { rng: SmallRng::seed_from_u64(seed), credentials }
+    pub fn new(seed: u64, credentials: Option<Credentials>, bodies: Bodies) -> Self {
+        Self { rng: SmallRng::seed_from_u64(seed), credentials, bodies }
     }
 
     fn one<T: Copy>(&mut self, of: &[T]) -> T {
@@ -129,7 +130,8 @@ impl Source {
         let mut headers: Vec<(String, Vec<u8>)> = self.credentials_headers(endpoint.guard);
         let body = self.body(endpoint);
         if !body.is_empty() && self.often(90) {
-            let media = if self.often(70) { MEDIA[usize::from(body.starts_with(b"token"))] } else { self.one(&MEDIA) };
+            let media =
+                if self.often(70) { MEDIA[usize::from(endpoint.style == Style::Page)] } else { self.one(&MEDIA) };
             headers.push(("Content-Type".into(), media.into()));
         }
         while self.often(25) {
@@ -209,6 +211,7 @@ impl Source {
     }
 
     fn body(&mut self, endpoint: &Endpoint) -> Vec<u8> {
+        let valid = self.bodies.get(endpoint);
         match self.rng.random_range(0..20) {
             0..=2 => Vec::new(),
             3 => self.bytes(200),
@@ -221,8 +224,8 @@ impl Source {
             9 => {
                 format!("{}={}&{}={}", self.one(&NAMES), self.one(&PLACES), self.one(&NAMES), self.one(&PLACES)).into()
             }
-            10..=14 if endpoint.body.contains("runs") => self.push(endpoint),
-            _ => self.change_body(&endpoint.body),
+            10..=14 if valid.contains("runs") => self.push(endpoint),
+            _ => self.change_body(&valid),
         }
     }
 

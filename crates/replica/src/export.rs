@@ -143,15 +143,10 @@ pub struct Exporter {
 
 /// The endpoints of the queries.
 pub fn export_endpoints() -> Vec<Endpoint> {
-    fn endpoint<Q: ExportQuery>(example: &'static str) -> Endpoint {
-        internal(Q::PATH).log_only_failures().post(answer::<Q>).example(example)
+    fn endpoint<Q: ExportQuery>() -> Endpoint {
+        internal(Q::PATH).log_only_failures().post(answer::<Q>)
     }
-    vec![
-        endpoint::<OverviewQuery>("{}"),
-        endpoint::<EntriesQuery>(r#"{"actor":"00000000000000000000000000000001","after":0,"upto":1}"#),
-        endpoint::<RowsQuery>(r#"{"after":"~"}"#),
-        endpoint::<ChangesQuery>(r#"{"after":{"seq":0,"key":""}}"#),
-    ]
+    vec![endpoint::<OverviewQuery>(), endpoint::<EntriesQuery>(), endpoint::<RowsQuery>(), endpoint::<ChangesQuery>()]
 }
 
 async fn answer<Q: ExportQuery>(

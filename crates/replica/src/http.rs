@@ -68,16 +68,10 @@ pub struct Pushed {
 
 /// The endpoints of a replica with a journal. Peers push to each of `push_paths`; the first is the one used here.
 pub fn endpoints<M: Stored>(push_paths: &[&'static str]) -> Vec<Endpoint> {
-    let journal = [
-        internal(paths::JOURNAL_HEADS).get(heads::<M>),
-        internal(paths::PULL_JOURNAL).post(pull::<M>).example(r#"{"held":{"00000000000000000000000000000001":0}}"#),
-    ];
-    let push =
-        |path: &&'static str| internal(path).body_up_to(MAX_BYTES).log_only_failures().put(push::<M>).example(PUSH);
+    let journal = [internal(paths::JOURNAL_HEADS).get(heads::<M>), internal(paths::PULL_JOURNAL).post(pull::<M>)];
+    let push = |path: &&'static str| internal(path).body_up_to(MAX_BYTES).log_only_failures().put(push::<M>);
     push_paths.iter().map(push).chain(journal).collect()
 }
-
-const PUSH: &str = r#"{"runs":[{"actor":"00000000000000000000000000000001","after":{"seq":0,"hash":"0000000000000000000000000000000000000000000000000000000000000000"},"bodies":[{"op":"mint","item":4294967000,"n":1,"ref":"x"}],"head":{"seq":1,"hash":"0000000000000000000000000000000000000000000000000000000000000000"}}]}"#;
 
 async fn heads<M: Stored>(_: Insider, replica: Data<Replica<M>>) -> Json<HeadsReport> {
     replica.heads_requests.notify_one();

@@ -1,4 +1,4 @@
-//! The route table of a tier: each path with its operations, the callers that they allow, and an example of a body.
+//! The route table of a tier: each path with its operations and the callers that they allow.
 //!
 //! The router is built from this table. So are the list that `bookend routes` prints, with which the tests reach every path,
 //! and the OpenAPI document of a frontend.
@@ -47,7 +47,6 @@ pub struct Endpoint {
 struct Operation {
     methods: &'static [&'static str],
     access: Access,
-    example: &'static str,
     route: Route,
     #[cfg(feature = "openapi")]
     description: Option<Box<dyn Fn() -> utoipa::openapi::path::Operation>>,
@@ -64,8 +63,6 @@ pub struct Listed {
     pub access: Access,
     /// The form of its error responses.
     pub errors: Errors,
-    /// A valid example of a body, with books that do not exist; empty if it accepts no body.
-    pub example: String,
 }
 
 /// A path that is open to all callers, with problems as errors.
@@ -176,13 +173,6 @@ impl Endpoint {
         self
     }
 
-    /// Sets the example body of the last operation.
-    #[must_use]
-    pub fn example(mut self, body: &'static str) -> Self {
-        self.last().example = body;
-        self
-    }
-
     /// Sets the OpenAPI description of the last operation.
     #[cfg(feature = "openapi")]
     #[must_use]
@@ -202,7 +192,6 @@ impl Endpoint {
         self.operations.push(Operation {
             methods,
             access: self.access,
-            example: "",
             route,
             #[cfg(feature = "openapi")]
             description: None,
@@ -229,7 +218,6 @@ impl Endpoint {
             methods: operation.methods.iter().map(|method| (*method).to_owned()).collect(),
             access: operation.access,
             errors,
-            example: operation.example.to_owned(),
         })
     }
 

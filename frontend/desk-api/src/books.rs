@@ -36,8 +36,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .described(describe_list)
             .post(add)
             .operator()
-            .described(describe_add)
-            .example(r#"{"details":{"title":"Emma"},"price_cents":875}"#),
+            .described(describe_add),
         at("/desk/books/{item}")
             .body_up_to(BOOK_BYTES)
             .read(show)
@@ -45,8 +44,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .described(describe_show)
             .post(change)
             .operator()
-            .described(describe_change)
-            .example(r#"{"shelf":"Novels A"}"#),
+            .described(describe_change),
         at("/desk/books/{item}/archived")
             .put(archive)
             .operator()

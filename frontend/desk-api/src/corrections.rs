@@ -17,9 +17,9 @@ use utoipa::ToSchema;
 use web::bearer::{AccountantToken, SellerToken};
 use web::openapi::{Described, json_body_of};
 
-pub(super) const REISSUE: &str = r#"{"replaces":"A3F9C1-2027-000123","vat_number":"DE123456789","reason":"recipient"}"#;
-pub(super) const CREDIT: &str = r#"{"before":0,"item":44,"amount_cents":200,"reason":"damage"}"#;
-pub(super) const CANCEL_LINE: &str = r#"{"item":44,"remaining":1,"reason":"not-found"}"#;
+const REISSUE: &str = r#"{"replaces":"A3F9C1-2027-000123","vat_number":"DE123456789","reason":"recipient"}"#;
+const CREDIT: &str = r#"{"before":0,"item":44,"amount_cents":200,"reason":"damage"}"#;
+const CANCEL_LINE: &str = r#"{"item":44,"remaining":1,"reason":"not-found"}"#;
 
 /// A request to replace an invoice. Omitted fields stay unchanged.
 #[derive(Deserialize, ToSchema)]

@@ -31,31 +31,11 @@ const NO_CARD: &str = "There is no such gift card.";
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
-        at("/desk/gift-cards")
-            .post(issue)
-            .operator()
-            .described(describe_issue)
-            .example(r#"{"amount_cents":2500,"origin":"sold"}"#),
-        at("/desk/gift-card-checks")
-            .post(check)
-            .operator()
-            .described(describe_check)
-            .example(r#"{"code":"7K2M-Q9XD-04TB-HR5W"}"#),
-        at("/desk/gift-cards/{id}/payments")
-            .post(spend)
-            .operator()
-            .described(describe_spend)
-            .example(r#"{"amount_cents":875}"#),
-        at("/desk/gift-cards/{id}/refunds")
-            .post(refund)
-            .operator()
-            .described(describe_refund)
-            .example(r#"{"payment":"00000000-0000-4000-8000-000000000001","total_cents":875}"#),
-        at("/desk/gift-cards/{id}/blocked")
-            .put(block)
-            .operator()
-            .described(describe_block)
-            .example(r#"{"blocked":true}"#),
+        at("/desk/gift-cards").post(issue).operator().described(describe_issue),
+        at("/desk/gift-card-checks").post(check).operator().described(describe_check),
+        at("/desk/gift-cards/{id}/payments").post(spend).operator().described(describe_spend),
+        at("/desk/gift-cards/{id}/refunds").post(refund).operator().described(describe_refund),
+        at("/desk/gift-cards/{id}/blocked").put(block).operator().described(describe_block),
     ]
 }
 

@@ -27,7 +27,6 @@ type ApiResult = Result<HttpResponse, Refusal>;
 
 /// Maximum size of a request with books, in bytes.
 const LINES_BYTES: usize = 256 * 1024;
-const LINES: &str = r#"{"lines":[{"item":4294967000,"quantity":1}]}"#;
 
 /// The endpoints, with paths relative to `/api/v1`.
 pub fn endpoints() -> Vec<Endpoint> {
@@ -48,45 +47,28 @@ fn selling() -> Vec<Endpoint> {
         at("/desk/order-changes").read(lists::changes).operator().described(docs::changes),
         at("/desk/orders/{number}").read(order::show).operator().described(docs::order),
         at("/desk/orders/{number}/documents/{document}").read(order::document).operator().described(docs::document),
-        at("/desk/orders/{number}/pack").post(order::pack).operator().described(docs::pack).example(r#"{"copies":1}"#),
-        at("/desk/orders/{number}/ship")
-            .post(order::ship)
-            .operator()
-            .described(docs::ship)
-            .example(r#"{"carrier":"DHL","number":"00340434"}"#),
+        at("/desk/orders/{number}/pack").post(order::pack).operator().described(docs::pack),
+        at("/desk/orders/{number}/ship").post(order::ship).operator().described(docs::ship),
         at("/desk/orders/{number}/cancel").post(order::cancel).operator().described(docs::cancel),
-        at("/desk/orders/{number}/payments")
-            .post(order::pay)
-            .operator()
-            .described(docs::pay)
-            .example(r#"{"before":0,"amount_cents":1250,"method":"transfer"}"#),
+        at("/desk/orders/{number}/payments").post(order::pay).operator().described(docs::pay),
         at("/desk/orders/{number}/reissue")
             .post(corrections::reissue)
             .operator()
-            .described(corrections::describe_reissue)
-            .example(corrections::REISSUE),
+            .described(corrections::describe_reissue),
         at("/desk/orders/{number}/credits")
             .post(corrections::credit)
             .operator()
-            .described(corrections::describe_credit)
-            .example(corrections::CREDIT),
+            .described(corrections::describe_credit),
         at("/desk/orders/{number}/cancel-line")
             .post(corrections::cancel_line)
             .operator()
-            .described(corrections::describe_cancel_line)
-            .example(corrections::CANCEL_LINE),
+            .described(corrections::describe_cancel_line),
         at("/desk/counter-sales")
             .body_up_to(LINES_BYTES)
             .post(counter::hand_over)
             .operator()
-            .described(docs::hand_over)
-            .example(LINES),
-        at("/desk/deliveries")
-            .body_up_to(LINES_BYTES)
-            .post(counter::receive)
-            .operator()
-            .described(docs::receive)
-            .example(LINES),
+            .described(docs::hand_over),
+        at("/desk/deliveries").body_up_to(LINES_BYTES).post(counter::receive).operator().described(docs::receive),
     ]
 }
 

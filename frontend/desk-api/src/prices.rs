@@ -24,16 +24,11 @@ const TENFOLD: &str = "The new price is ten times the old one, or a tenth of it.
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
-        at("/desk/books/{item}/price")
-            .put(set_price)
-            .operator()
-            .described(describe_price)
-            .example(r#"{"price_cents":875}"#),
+        at("/desk/books/{item}/price").put(set_price).operator().described(describe_price),
         at("/desk/books/{item}/sale")
             .put(set_promotion)
             .operator()
             .described(describe_promotion)
-            .example(r#"{"percent":20}"#)
             .delete(end_promotion)
             .operator()
             .described(describe_end),

@@ -21,16 +21,8 @@ use web::openapi::{Described, json_body_of};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
-        at("/desk/orders/{number}/returns")
-            .post(take_back)
-            .operator()
-            .described(describe_return)
-            .example(r#"{"item":44,"before":0,"quantity":1,"disposal":"shelf","credit":true}"#),
-        at("/desk/orders/{number}/refunds")
-            .post(refund)
-            .operator()
-            .described(describe_refund)
-            .example(r#"{"before":1,"amount_cents":875,"method":"cash"}"#),
+        at("/desk/orders/{number}/returns").post(take_back).operator().described(describe_return),
+        at("/desk/orders/{number}/refunds").post(refund).operator().described(describe_refund),
     ]
 }
 

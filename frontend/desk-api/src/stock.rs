@@ -23,12 +23,8 @@ const OUTDATED: &str =
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
-        at("/desk/books/{item}/corrections")
-            .post(correct)
-            .operator()
-            .described(describe_correction)
-            .example(r#"{"copies":-1}"#),
-        at("/desk/books/{item}/counts").post(count).operator().described(describe_count).example(r#"{"counted":3}"#),
+        at("/desk/books/{item}/corrections").post(correct).operator().described(describe_correction),
+        at("/desk/books/{item}/counts").post(count).operator().described(describe_count),
     ]
 }
 

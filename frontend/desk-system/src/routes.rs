@@ -9,19 +9,13 @@ pub fn endpoints() -> Vec<Endpoint> {
     let endpoints = [
         page_at("/desk").read(overview::show),
         page_at("/desk/events").get(overview::events),
-        page_at("/desk/alarms").read(alarms::show).post(alarms::send_test).example("token=x"),
-        page_at("/desk/alarms/clock").post(alarms::confirm_clock).example("token=x&from_ms=0&to_ms=1"),
+        page_at("/desk/alarms").read(alarms::show).post(alarms::send_test),
+        page_at("/desk/alarms/clock").post(alarms::confirm_clock),
         page_at("/desk/replicas").read(replicas::list),
         page_at("/desk/replicas/{name}").read(replicas::show),
         page_at("/desk/replicas/{name}/events").get(replicas::events),
-        page_at("/desk/replicas/{name}/leave")
-            .read(replicas::change::show_leave)
-            .post(replicas::change::leave)
-            .example("token=x&do=retire&confirm=catalogZ"),
-        page_at("/desk/replicas/{name}/join")
-            .read(replicas::change::show_join)
-            .post(replicas::change::join)
-            .example("token=x&do=add&confirm=cartZ"),
+        page_at("/desk/replicas/{name}/leave").read(replicas::change::show_leave).post(replicas::change::leave),
+        page_at("/desk/replicas/{name}/join").read(replicas::change::show_join).post(replicas::change::join),
     ];
     endpoints.map(Endpoint::from).into()
 }

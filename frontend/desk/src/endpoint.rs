@@ -50,10 +50,6 @@ impl DeskEndpoint {
     pub fn post<A: DeskArguments>(self, handler: impl Handler<A, Output: Responder + 'static>) -> Self {
         Self(self.0.post(handler))
     }
-
-    pub fn example(self, body: &'static str) -> Self {
-        Self(self.0.example(body))
-    }
 }
 
 impl From<DeskEndpoint> for Endpoint {

@@ -65,17 +65,13 @@ pub fn scopes(more_v1: Vec<Endpoint>, more_internal: Vec<Endpoint>) -> Scopes {
 
 fn internal_endpoints() -> Vec<Endpoint> {
     vec![
-        internal(paths::within_scope(paths::PUSH_ITEMS)).body_up_to(PUSH_BYTES).post(push::items).example(STATES),
-        internal(paths::within_scope(paths::EXCHANGE_SIGN_OUTS))
-            .body_up_to(PUSH_BYTES)
-            .post(push::sign_outs)
-            .example(r#"{"since_s":9999999999,"ended":{}}"#),
+        internal(paths::within_scope(paths::PUSH_ITEMS)).body_up_to(PUSH_BYTES).post(push::items),
+        internal(paths::within_scope(paths::EXCHANGE_SIGN_OUTS)).body_up_to(PUSH_BYTES).post(push::sign_outs),
         internal(paths::within_scope(INVITATION_PATH)).read(invitation::issue),
         internal(paths::within_scope(SAMPLE_SHOP_PATH)).read(sample_shop::show),
         internal(paths::within_scope(paths::IMPORT_SETTINGS))
             .read(import_settings::read)
-            .put(import_settings::store_layout)
-            .example(r#"{"supplier":"Example Wholesale","layout":{"header":"0"}}"#),
+            .put(import_settings::store_layout),
     ]
 }
 
@@ -89,46 +85,25 @@ fn classic_endpoints() -> Vec<Endpoint> {
             .get(buy::get)
             .described(docs::buy_by_get)
             .post(buy::post)
-            .described(docs::buy_by_post)
-            .example(r#"{"id":4294967000,"quantity":1}"#),
-        classic("/api/insert").post(carts::insert).described(by_title::insert).example(IN_CART),
-        classic("/api/delete").post(carts::delete).described(by_title::delete).example(IN_CART),
-        classic("/api/list_all").post(carts::list_all).described(by_title::list_all).example(r#"{"userid":"u"}"#),
-        classic("/api/list_category")
-            .post(carts::list_category)
-            .operator()
-            .described(by_title::list_category)
-            .example(r#"{"category":"novels"}"#),
-        classic("/addtocart")
-            .post(carts::add_to_cart)
-            .described(by_title::add_to_cart)
-            .example(r#"{"email":"nobody@example.org","cart":{"No such book":1}}"#),
+            .described(docs::buy_by_post),
+        classic("/api/insert").post(carts::insert).described(by_title::insert),
+        classic("/api/delete").post(carts::delete).described(by_title::delete),
+        classic("/api/list_all").post(carts::list_all).described(by_title::list_all),
+        classic("/api/list_category").post(carts::list_category).operator().described(by_title::list_category),
+        classic("/addtocart").post(carts::add_to_cart).described(by_title::add_to_cart),
         classic("/productslist").read(products::list).described(by_title::products),
         classic("/product")
             .read(products::show)
             .described(by_title::product)
             .post(products::add)
             .operator()
-            .described(by_title::add_product)
-            .example(r#"{"name":"No such book","quantity":1}"#),
-        classic("/createuser")
-            .post(users::create)
-            .described(by_title::create_user)
-            .example(r#"{"email":"new@example.org"}"#),
-        classic("/user")
-            .read(users::show)
-            .described(by_title::user)
-            .post(users::store)
-            .described(by_title::store_user)
-            .example(r#"{"email":"nobody@example.org","cart":{"No such book":1}}"#),
+            .described(by_title::add_product),
+        classic("/createuser").post(users::create).described(by_title::create_user),
+        classic("/user").read(users::show).described(by_title::user).post(users::store).described(by_title::store_user),
         classic("/userslist").read(users::list).operator().described(by_title::users_list),
         at("/api/openapi.json").read(openapi::document).described(openapi::v1::document),
     ]
 }
-
-/// A valid request body for a book that does not exist.
-const IN_CART: &str = r#"{"userid":"u","item_name":"No such book"}"#;
-const STATES: &str = r#"[{"id":4294967000,"title":{"v":"a","t":[1,"00000000000000000000000000000001"]},"authors":{"v":"b","t":[1,"00000000000000000000000000000001"]},"year":{"v":1900,"t":[1,"00000000000000000000000000000001"]},"language":{"v":"en","t":[1,"00000000000000000000000000000001"]},"topic":{"v":"c","t":[1,"00000000000000000000000000000001"]},"cost":{"v":10,"t":[1,"00000000000000000000000000000001"]},"parts":{"00000000000000000000000000000001":{"seq":1,"net":1}}}]"#;
 
 /// Returns a response with a body that is already serialised.
 fn ready(shop: &Shop, found: Found<Bytes>) -> HttpResponse {

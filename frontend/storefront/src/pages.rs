@@ -71,9 +71,9 @@ const ESCAPED_IN_PATH: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').r
 pub fn endpoints() -> Vec<Endpoint> {
     let others = vec![
         page_at("/offline").read(offline::offline),
-        page_at("/language").read(language::back).post(language::choose).example("language=de&next=%2Fcart"),
-        page_at("/newsletter").read(newsletter::show).post(newsletter::sign_up).example("email=ada%40example.org"),
-        page_at("/newsletter/{code}").read(newsletter::show_question).post(newsletter::confirm).example(""),
+        page_at("/language").read(language::back).post(language::choose),
+        page_at("/newsletter").read(newsletter::show).post(newsletter::sign_up),
+        page_at("/newsletter/{code}").read(newsletter::show_question).post(newsletter::confirm),
         page_at("/about").read(about::about),
         page_at("/pages/{address}").read(own_page::show),
         page_at("/shop/{page}").read(legal::show),
@@ -93,19 +93,15 @@ fn books() -> Vec<Endpoint> {
         page_at("/series/{name}").read(group::series),
         page_at("/sale").read(group::sale),
         page_at("/books/{id}").read(book::book),
-        page_at("/books/{id}/buy").read(book::back).post(book::buy).example("token=x&key=k&quantity=1"),
-        page_at("/books/{id}/checkout").read(book::back).post(book::buy_now).example("quantity=1"),
+        page_at("/books/{id}/buy").read(book::back).post(book::buy),
+        page_at("/books/{id}/checkout").read(book::back).post(book::buy_now),
         page_at("/books/{id}/events").get(live::events),
         page_at("/find").read(find::find),
-        page_at("/find/ask")
-            .body_up_to(CUSTOMER_BODY_BYTES)
-            .read(book_request::show)
-            .post(book_request::send)
-            .example("token=x&book=Emma&name=Ada&email=ada%40example.org"),
-        page_at("/lists").read(lists::lists).post(lists::begin).example("token=x&do=make&name=n&kind=wish"),
-        page_at("/lists/wish").read(wish_list::show).post(wish_list::save).example("token=x"),
+        page_at("/find/ask").body_up_to(CUSTOMER_BODY_BYTES).read(book_request::show).post(book_request::send),
+        page_at("/lists").read(lists::lists).post(lists::begin),
+        page_at("/lists/wish").read(wish_list::show).post(wish_list::save),
         page_at("/lists/shell").read(list::shell),
-        page_at("/lists/{id}").read(list::list).post(list::edit).example("token=x&do=add&what=4294967000"),
+        page_at("/lists/{id}").read(list::list).post(list::edit),
     ]
 }
 
@@ -125,79 +121,39 @@ fn old_addresses() -> Vec<Endpoint> {
 
 fn purchases() -> Vec<Endpoint> {
     vec![
-        page_at("/cart")
-            .body_up_to(cart::FORM_BYTES)
-            .read(cart::show)
-            .post(cart::change)
-            .example("token=x&was-4294967000=1&quantity-4294967000=2&next=%2Fcheckout"),
-        page_at("/cart/code").read(cart::back).post(cart::enter_code).example("code=x"),
-        page_at("/cart/items").read(cart::back).post(cart::add).example("token=x&item=4294967000&quantity=1"),
-        page_at("/cart/items/{item}").read(cart::back).post(cart::set).example("token=x&quantity=1&was=2"),
-        page_at("/cart/items/{item}/remove").read(cart::back).post(cart::remove).example("token=x&was=2"),
-        page_at("/checkout")
-            .body_up_to(CUSTOMER_BODY_BYTES)
-            .read(checkout::show)
-            .post(checkout::submit)
-            .example("token=x&key=k&total=1250"),
-        page_at("/orders").read(orders::list).post(order_lookup::find).example("number=1&email=nobody%40example.org"),
+        page_at("/cart").body_up_to(cart::FORM_BYTES).read(cart::show).post(cart::change),
+        page_at("/cart/code").read(cart::back).post(cart::enter_code),
+        page_at("/cart/items").read(cart::back).post(cart::add),
+        page_at("/cart/items/{item}").read(cart::back).post(cart::set),
+        page_at("/cart/items/{item}/remove").read(cart::back).post(cart::remove),
+        page_at("/checkout").body_up_to(CUSTOMER_BODY_BYTES).read(checkout::show).post(checkout::submit),
+        page_at("/orders").read(orders::list).post(order_lookup::find),
         page_at("/orders/{id}").read(order::order),
-        page_at("/orders/{id}/cart").read(refill::back).post(refill::submit).example("cancel=yes"),
-        page_at("/orders/{id}/gift-card")
-            .read(refill::back)
-            .post(order::forms::pay_with_card)
-            .example("gift_card=x&form=1"),
-        page_at("/orders/{id}/keep").read(refill::back).post(order::forms::keep).example("dates=1"),
-        page_at("/orders/{id}/cancel")
-            .read(withdrawal::show_cancel)
-            .post(withdrawal::cancel)
-            .example("item=4294967000"),
-        page_at("/orders/{id}/withdraw")
-            .read(withdrawal::show_withdraw)
-            .post(withdrawal::withdraw)
-            .example("item=4294967000"),
+        page_at("/orders/{id}/cart").read(refill::back).post(refill::submit),
+        page_at("/orders/{id}/gift-card").read(refill::back).post(order::forms::pay_with_card),
+        page_at("/orders/{id}/keep").read(refill::back).post(order::forms::keep),
+        page_at("/orders/{id}/cancel").read(withdrawal::show_cancel).post(withdrawal::cancel),
+        page_at("/orders/{id}/withdraw").read(withdrawal::show_withdraw).post(withdrawal::withdraw),
         page_at("/orders/{id}/documents/{number}").read(document::show),
         page_at("/orders/{id}/gift-cards/{key}").read(gift_cards::print),
-        page_at("/gift-cards")
-            .body_up_to(CUSTOMER_BODY_BYTES)
-            .read(gift_cards::show)
-            .post(gift_cards::buy)
-            .example("token=x&key=k&amount=2500&name=Ada&email=ada%40example.org&payment=online"),
+        page_at("/gift-cards").body_up_to(CUSTOMER_BODY_BYTES).read(gift_cards::show).post(gift_cards::buy),
         page_at("/gift-cards/{number}/{key}/{proof}").read(gift_cards::print_from_mail),
-        page_at("/gift-cards/balance")
-            .read(gift_cards::back)
-            .post(gift_cards::check)
-            .example("token=x&gift_card=7K2M-Q9XD-04TB-HR5W"),
-        page_at("/withdraw")
-            .read(orders::list)
-            .post(order_lookup::withdraw)
-            .example("number=1&email=nobody%40example.org&name=Nobody"),
+        page_at("/gift-cards/balance").read(gift_cards::back).post(gift_cards::check),
+        page_at("/withdraw").read(orders::list).post(order_lookup::withdraw),
     ]
 }
 
 fn accounts() -> Vec<Endpoint> {
-    const CREDENTIALS: &str = "token=x&email=nobody%40example.org&password=correct+horse&next=%2Fcart";
     vec![
-        page_at("/sign-in").read(sign_in::show).post(sign_in::sign_in).example(CREDENTIALS),
-        page_at("/sign-up").read(sign_in::show_new).post(sign_in::sign_up).example(CREDENTIALS),
-        page_at("/sign-out").read(account::back).post(account::sign_out).example("token=x"),
+        page_at("/sign-in").read(sign_in::show).post(sign_in::sign_in),
+        page_at("/sign-up").read(sign_in::show_new).post(sign_in::sign_up),
+        page_at("/sign-out").read(account::back).post(account::sign_out),
         page_at("/account").read(account::show),
         page_at("/account/export").get(account_data::export),
-        page_at("/account/delete")
-            .read(account_data::show_delete)
-            .post(account_data::delete)
-            .example("token=x&password=correct+horse"),
-        page_at("/password")
-            .read(password::show_forgot)
-            .post(password::send_link)
-            .example("token=x&email=nobody%40example.org"),
-        page_at("/password/{code}")
-            .read(password::show_reset)
-            .post(password::reset)
-            .example("token=x&password=correct+horse"),
-        page_at("/account/password")
-            .read(account::back)
-            .post(account::set_password)
-            .example("token=x&old=correct+horse&new=battery+staple"),
+        page_at("/account/delete").read(account_data::show_delete).post(account_data::delete),
+        page_at("/password").read(password::show_forgot).post(password::send_link),
+        page_at("/password/{code}").read(password::show_reset).post(password::reset),
+        page_at("/account/password").read(account::back).post(account::set_password),
     ]
 }
 

@@ -8,7 +8,7 @@ use reqwest::{Method, RequestBuilder};
 use std::collections::BTreeMap;
 use std::fs;
 use std::time::Duration;
-use tests::endpoints::{Endpoint, Guard, Style, endpoints, example_path};
+use tests::endpoints::{Bodies, Endpoint, Guard, Style, endpoints, example_path};
 use tests::raw::{self, Then};
 use tests::{Answer, Bought, Cluster, seed, wait_until};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -77,16 +77,22 @@ async fn assert_serves(shop: &Cluster) -> Bought {
     tokio::time::timeout(SERVICE_TIMEOUT, served).await.expect("a customer is served soon")
 }
 
-/// Calls an endpoint with each of its methods and these headers.
-async fn call_endpoint(shop: &Cluster, replica: &str, endpoint: &Endpoint, headers: &[(&str, &str)]) -> Vec<Answer> {
+/// Calls an endpoint with each of its methods, this body and these headers.
+async fn call_endpoint(
+    shop: &Cluster,
+    replica: &str,
+    endpoint: &Endpoint,
+    body: &str,
+    headers: &[(&str, &str)],
+) -> Vec<Answer> {
     let mut answers = Vec::new();
     for method in &endpoint.methods {
         let mut request = shop.request(method.parse().expect("a method"), replica, &example_path(endpoint));
         for (name, value) in headers {
             request = request.header(*name, *value);
         }
-        if !endpoint.body.is_empty() {
-            request = request.header("Content-Type", "application/json").body(endpoint.body.clone());
+        if !body.is_empty() {
+            request = request.header("Content-Type", "application/json").body(body.to_owned());
         }
         answers.push(Answer::to(request).await);
     }
@@ -114,11 +120,13 @@ async fn a_caller_without_the_token_of_this_cluster_is_refused_everywhere() {
         (403, &[("Bookend-Cluster", &there), ("Authorization", &mine)]),
         (403, &[("Bookend-Cluster", "nonsense"), ("Authorization", &mine)]),
     ];
+    let bodies = Bodies::from_shop(&shop).await;
     let mut refused = 0;
     for endpoint in endpoints().iter().filter(|endpoint| endpoint.guard != Guard::Open) {
+        let body = bodies.get(endpoint);
         for replica in shop.names(endpoint.tier) {
             for (status, headers) in &cases {
-                for answer in call_endpoint(&shop, replica, endpoint, headers).await {
+                for answer in call_endpoint(&shop, replica, endpoint, &body, headers).await {
                     let what = format!("{replica} {} {headers:?}: {answer}", endpoint.path);
                     assert_eq!(answer.status, *status, "{what}");
                     let problem = answer.header("content-type") == "application/problem+json";
@@ -129,7 +137,7 @@ async fn a_caller_without_the_token_of_this_cluster_is_refused_everywhere() {
             }
             if endpoint.guard == Guard::Insider {
                 // The operator's token alone does not identify a replica.
-                for answer in call_endpoint(&shop, replica, endpoint, &[("Authorization", &mine)]).await {
+                for answer in call_endpoint(&shop, replica, endpoint, &body, &[("Authorization", &mine)]).await {
                     assert_eq!(answer.status, 401, "{replica} {}: {answer}", endpoint.path);
                 }
             }

@@ -8,7 +8,7 @@ use futures::stream::{self, StreamExt as _};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::time::Duration;
-use tests::endpoints::{Endpoint, Style, endpoints};
+use tests::endpoints::{Bodies, Endpoint, Style, endpoints};
 use tests::noise::{Credentials, Noise, Source};
 use tests::{Answer, Bought, Cluster, OrderRow, raw, seed};
 
@@ -197,7 +197,8 @@ async fn assert_noise_is_harmless(rounds: usize) {
         let secrets = shop.secrets();
         let credentials =
             Credentials { cluster: secrets.cluster.to_string(), token: secrets.token.expose().to_owned() };
-        survives(&shop, &mut Source::new(seed, has_secrets.then_some(credentials)), rounds, seed).await;
+        let mut source = Source::new(seed, has_secrets.then_some(credentials), Bodies::from_shop(&shop).await);
+        survives(&shop, &mut source, rounds, seed).await;
         assert_unharmed(&shop, &mut bought).await;
     }
 }

@@ -48,7 +48,7 @@ pub fn jump() -> Option<ClockJump> {
 }
 
 pub(crate) fn endpoint() -> Endpoint {
-    internal(CONFIRM_PATH).post(confirm).example(r#"{"to_ms":1,"from_ms":0}"#)
+    internal(CONFIRM_PATH).post(confirm)
 }
 
 async fn confirm(_: Insider, Json(confirmed): Json<ClockJump>) -> HttpResponse {

@@ -10,25 +10,14 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
         page_at("/desk/settings/appearance")
             .body_up_to(appearance::FORM_BYTES)
             .read(appearance::show)
-            .post(appearance::change)
-            .example("token=x&headline=Books+by+the+harbour"),
-        page_at("/desk/settings/appearance/logo").read(appearance::show).post(logo::upload).example("token=x"),
-        page_at("/desk/settings/appearance/photo").read(appearance::show).post(logo::upload).example("token=x"),
-        page_at("/desk/settings/appearance/picks")
-            .read(appearance::show)
-            .post(submission::change_picks)
-            .example("token=x&q=Emma"),
-        page_at("/desk/pages").read(pages::list).post(pages::change).example("token=x&key=k&title=Events"),
-        page_at("/desk/pages/{id}")
-            .body_up_to(submission::FORM_BYTES)
-            .read(editor::show)
-            .post(submission::save)
-            .example("token=x&note-4294967000=Funny"),
-        page_at("/desk/pages/{id}/upload").read(editor::show).post(submission::upload).example("token=x"),
-        page_at(newsletter::PATH)
-            .read(newsletter::show)
-            .post(newsletter::change)
-            .example("token=x&what=remove&email=ada%40example.org"),
+            .post(appearance::change),
+        page_at("/desk/settings/appearance/logo").read(appearance::show).post(logo::upload),
+        page_at("/desk/settings/appearance/photo").read(appearance::show).post(logo::upload),
+        page_at("/desk/settings/appearance/picks").read(appearance::show).post(submission::change_picks),
+        page_at("/desk/pages").read(pages::list).post(pages::change),
+        page_at("/desk/pages/{id}").body_up_to(submission::FORM_BYTES).read(editor::show).post(submission::save),
+        page_at("/desk/pages/{id}/upload").read(editor::show).post(submission::upload),
+        page_at(newsletter::PATH).read(newsletter::show).post(newsletter::change),
         page_at("/desk/newsletter.csv").get(newsletter::download),
     ]
 }

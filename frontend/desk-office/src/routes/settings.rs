@@ -16,48 +16,22 @@ const LEGAL_TEXTS: [&str; 5] = [
 ];
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
-    let legal_text = |path| {
-        page_at(path)
-            .body_up_to(settings::FORM_BYTES)
-            .read(legal::show)
-            .post(legal::change)
-            .example("token=x&text=Terms")
-    };
+    let legal_text = |path| page_at(path).body_up_to(settings::FORM_BYTES).read(legal::show).post(legal::change);
     let mut endpoints = vec![
-        page_at("/desk/settings")
-            .body_up_to(settings::FORM_BYTES)
-            .read(index::show)
-            .post(settings::change)
-            .example("token=x&name=Bookend"),
-        page_at(square::PATH).read(square::show).post(square::change).example("token=x&what=fetch"),
-        page_at(rates::PATH)
-            .body_up_to(settings::FORM_BYTES)
-            .read(rates::show)
-            .post(rates::change)
-            .example("token=x&delivery.shown=DE+3&up=0"),
-        page_at("/desk/settings/legal/guarantee")
-            .read(guarantee::show)
-            .post(guarantee::remove)
-            .example("token=x&language=de"),
-        page_at("/desk/settings/legal/guarantee/upload")
-            .read(guarantee::show)
-            .post(guarantee::upload)
-            .example("token=x"),
-        page_at(zip_table::PATH).read(zip_table::show).post(zip_table::choose).example("token=x&table="),
-        page_at(zip_table::UPLOAD_PATH).read(zip_table::show).post(zip_table::upload).example("token=x"),
-        page_at("/desk/staff")
-            .read(staff::show)
-            .post(staff::change)
-            .example("token=x&name=Ann&role=seller&password=correct+horse"),
-        page_at("/desk/tokens").read(tokens::show).post(tokens::change).example("token=x&name=Till&role=seller"),
-        page_at("/desk/settings/checklist").read(checklist::show).post(checklist::mark).example("token=x&set=logo"),
-        page_at("/desk/settings/test-mail").read(test_mail::show).post(test_mail::send).example("token=x&to=ann"),
-        page_at("/desk/settings/backups").read(backups::show).post(backups::start).example("token=x&key=k"),
-        page_at("/desk/settings/backup-key")
-            .read(backups::key::show)
-            .post(backups::key::change)
-            .example("token=x&code=123456"),
-        page_at("/desk/settings/offsite").read(offsite::show).post(offsite::change).example("token=x&bucket=books"),
+        page_at("/desk/settings").body_up_to(settings::FORM_BYTES).read(index::show).post(settings::change),
+        page_at(square::PATH).read(square::show).post(square::change),
+        page_at(rates::PATH).body_up_to(settings::FORM_BYTES).read(rates::show).post(rates::change),
+        page_at("/desk/settings/legal/guarantee").read(guarantee::show).post(guarantee::remove),
+        page_at("/desk/settings/legal/guarantee/upload").read(guarantee::show).post(guarantee::upload),
+        page_at(zip_table::PATH).read(zip_table::show).post(zip_table::choose),
+        page_at(zip_table::UPLOAD_PATH).read(zip_table::show).post(zip_table::upload),
+        page_at("/desk/staff").read(staff::show).post(staff::change),
+        page_at("/desk/tokens").read(tokens::show).post(tokens::change),
+        page_at("/desk/settings/checklist").read(checklist::show).post(checklist::mark),
+        page_at("/desk/settings/test-mail").read(test_mail::show).post(test_mail::send),
+        page_at("/desk/settings/backups").read(backups::show).post(backups::start),
+        page_at("/desk/settings/backup-key").read(backups::key::show).post(backups::key::change),
+        page_at("/desk/settings/offsite").read(offsite::show).post(offsite::change),
         page_at("/desk/settings/backups/events").get(backups::events),
         // No HEAD: a download is recorded.
         page_at("/desk/settings/backups/{name}").get(backups::download),
@@ -65,7 +39,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     // A form that is refused is shown at the address of its section.
     let section = |section: SettingsSection| {
         let page = page_at(section.path()).body_up_to(settings::FORM_BYTES);
-        page.read(settings::show).post(settings::change).example("token=x&name=Bookend")
+        page.read(settings::show).post(settings::change)
     };
     endpoints.extend(SettingsSection::ALL.map(section));
     endpoints.extend(LEGAL_TEXTS.map(legal_text));

@@ -7,11 +7,8 @@ use shop::people::accounts::invitation;
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
-        page_at(invitation::PATH)
-            .read(welcome::show)
-            .post(welcome::submit)
-            .example("code=x&name=Ann&password=correct+horse&repeat=correct+horse"),
-        page_at(sign_in::PATH).read(sign_in::show).post(sign_in::sign_in).example("name=Ann&token=x"),
-        endpoint::page_at("/desk/sign-out").post(sign_in::sign_out).example("token=x").into(),
+        page_at(invitation::PATH).read(welcome::show).post(welcome::submit),
+        page_at(sign_in::PATH).read(sign_in::show).post(sign_in::sign_in),
+        endpoint::page_at("/desk/sign-out").post(sign_in::sign_out).into(),
     ]
 }

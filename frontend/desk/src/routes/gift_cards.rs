@@ -5,20 +5,13 @@ use crate::gift_cards::{self, card, import};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
-        page_at(gift_cards::PATH)
-            .read(gift_cards::show)
-            .post(gift_cards::submit)
-            .example("token=x&what=find&code=7K2M-Q9XD-04TB-HR5W"),
+        page_at(gift_cards::PATH).read(gift_cards::show).post(gift_cards::submit),
         page_at(import::UPLOAD_PATH)
             .body_up_to(crate::upload::table::FORM_BYTES)
             .get(import::back)
             .post(import::preview),
-        page_at("/desk/gift-cards/import")
-            .body_up_to(import::FORM_BYTES)
-            .get(import::back)
-            .post(import::submit)
-            .example("token=x&cards=x"),
-        page_at("/desk/gift-cards/{id}").read(card::show).post(card::submit).example("token=x&what=block"),
+        page_at("/desk/gift-cards/import").body_up_to(import::FORM_BYTES).get(import::back).post(import::submit),
+        page_at("/desk/gift-cards/{id}").read(card::show).post(card::submit),
         page_at("/desk/gift-cards/{id}/print").read(card::print),
     ]
 }

@@ -5,16 +5,11 @@ use crate::to_order;
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
-        page_at(to_order::PATH)
-            .body_up_to(to_order::FORM_BYTES)
-            .read(to_order::show)
-            .post(to_order::submit)
-            .example("token=x&do=mail&pick=1&copies-1=2"),
+        page_at(to_order::PATH).body_up_to(to_order::FORM_BYTES).read(to_order::show).post(to_order::submit),
         page_at("/desk/to-order/waiting.csv").get(to_order::files::waiting_lines),
         page_at("/desk/to-order/titles/{id}")
             .body_up_to(to_order::FORM_BYTES)
             .read(to_order::title::show)
-            .post(to_order::title::submit)
-            .example("token=x&order=26&day=2030-01-31"),
+            .post(to_order::title::submit),
     ]
 }

@@ -63,7 +63,7 @@ struct ExchangeResponse {
 
 /// Returns the endpoint for other frontends, within the scope `/internal`.
 pub(crate) fn endpoint() -> Endpoint {
-    internal(paths::within_scope(PATH)).body_up_to(RECORD_BYTES).log_only_failures().post(answer).example("{}")
+    internal(paths::within_scope(PATH)).body_up_to(RECORD_BYTES).log_only_failures().post(answer)
 }
 
 async fn answer(operations: Data<Operations>, _: Insider, record: Json<Record>) -> HttpResponse {

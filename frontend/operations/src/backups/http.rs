@@ -29,7 +29,7 @@ struct PartQuery {
 /// Returns the endpoints for other frontends, within the scope `/internal`.
 pub fn endpoints() -> Vec<Endpoint> {
     vec![
-        internal("/backups").log_only_failures().read(report).post(request).example(r#"{"key":"k"}"#),
+        internal("/backups").log_only_failures().read(report).post(request),
         internal("/backups/{name}").log_only_failures().get(part),
     ]
 }

@@ -24,27 +24,22 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         at("/shop").read(shop_info::show).described(docs::shop_info::show),
     ];
     let visitor = [
-        at("/accounts").post(accounts::make).described(account::sign_up).example(CREDENTIALS),
+        at("/accounts").post(accounts::make).described(account::sign_up),
         at("/session")
             .read(session::show)
             .described(account::show)
             .post(session::begin)
             .described(account::sign_in)
-            .example(CREDENTIALS)
             .delete(session::end)
             .described(account::sign_out),
-        at("/session/password")
-            .put(session::set_password)
-            .described(account::set_password)
-            .example(r#"{"old":"correct horse","new":"battery staple"}"#),
+        at("/session/password").put(session::set_password).described(account::set_password),
         at("/orders")
             .body_up_to(CUSTOMER_BODY_BYTES)
             .log_only_failures()
             .read(orders::list)
             .described(docs::orders::list)
             .post(orders::create)
-            .described(docs::orders::create)
-            .example(r#"{"lines":[{"item":4294967000,"quantity":1},{"item":4294967001,"quantity":2}]}"#),
+            .described(docs::orders::create),
         at("/orders/{id}").read(orders::show).described(docs::orders::show),
     ];
     catalog.into_iter().chain(visitor).chain(carts_and_lists()).collect()
@@ -58,14 +53,10 @@ fn carts_and_lists() -> [Endpoint; 7] {
             .log_only_failures()
             .post(cart::check_out)
             .described(docs::cart::check_out),
-        at("/cart/items").log_only_failures()
-            .post(cart::add)
-            .described(docs::cart::add)
-            .example(r#"{"item":4294967000,"quantity":1}"#),
+        at("/cart/items").log_only_failures().post(cart::add).described(docs::cart::add),
         at("/cart/items/{item}")
             .put(cart::set)
             .described(docs::cart::set)
-            .example(r#"{"quantity":1}"#)
             .delete(cart::remove)
             .described(docs::cart::remove),
         at("/lists").post(lists::make).described(v1::make_list),
@@ -76,12 +67,7 @@ fn carts_and_lists() -> [Endpoint; 7] {
             .delete(lists::delete)
             .described(v1::delete_list)
             .put(lists::put)
-            .described(v1::put_list)
-            .example(r#"{"object":{"type":"counters","items":{"4294967000":{"count":1}}}}"#),
-        at("/lists/{id}/sync").body_up_to(LIST_LIMITS.bytes).post(lists::sync).described(v1::sync_list).example(
-            r#"{"actor":"80000000000000000000000000000001","since":{"80000000000000000000000000000001":1},"delta":{"seen":[["80000000000000000000000000000001",0,1]],"live":{},"items":{"4294967000":[[0,1,1]]}}}"#,
-        ),
+            .described(v1::put_list),
+        at("/lists/{id}/sync").body_up_to(LIST_LIMITS.bytes).post(lists::sync).described(v1::sync_list),
     ]
 }
-
-const CREDENTIALS: &str = r#"{"email":"nobody@example.org","password":"correct horse"}"#;
