@@ -109,14 +109,12 @@ const addressOf = (kept) => (kept?.read ? '/lists/' : '/lists/shell#') + kept?.i
 /** Creates a row for a list that the page does not contain. */
 function newRow() {
   const row = document.createElement('li');
-  const template = /** @type {HTMLTemplateElement | null} */ (document.querySelector('#row'));
+  const template = /** @type {HTMLTemplateElement} */ (document.querySelector('#row'));
   if (chosen) {
     // Offline, the page is the one without a book, whose rows are links to the lists.
     row.innerHTML = '<button class="button quiet named" type="button"></button>';
     row.addEventListener('click', () => putOn(row.dataset.list ?? ''));
-  } else if (template) row.append(.../** @type {HTMLElement} */ (template.content.firstElementChild?.cloneNode(true)).childNodes);
-  // During an update, the page may come from an older frontend than this script.
-  else row.innerHTML = '<a class="named"></a> <span class="hint"></span>';
+  } else row.append(.../** @type {HTMLElement} */ (template.content.firstElementChild?.cloneNode(true)).childNodes);
   return row;
 }
 

@@ -37,7 +37,7 @@ impl BusyDesk {
         for order in [&to_ship, &to_collect, &closed] {
             order.advance(&service, "packed").await;
         }
-        let payment = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "card")];
+        let payment = [("what", "handed-over"), ("before", "0"), ("form", "7"), ("cents", "1070"), ("method", "card")];
         service.submits(&format!("{}/bookings", closed.desk), &payment).await;
         Self { service, orders: [to_pack, to_ship, to_collect, closed], online_orders: Vec::new(), stripe }
     }

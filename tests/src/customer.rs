@@ -1,6 +1,7 @@
 //! A customer with cookies, who uses the pages or the classic API.
 
 use crate::service::TASK_TIMEOUT;
+use crate::trade::EMAIL;
 use crate::{Answer, hidden, plain_text, wait_until};
 use parking_lot::Mutex;
 use public_api::classic::{Item, Items};
@@ -126,21 +127,23 @@ impl Customer {
         self.send(self.request(Method::POST, action).form(fields)).await
     }
 
-    /// Opens a book's page and sends its hidden fields to `/books/{id}/buy`, which buys without a checkout.
+    /// Buys one copy of a book at the checkout.
+    pub async fn presses_buy(&self, item: u32) -> Answer {
+        let checkout = format!("/checkout?book={item}");
+        self.checks_out(&checkout, self.opens(&checkout).await.has_status(200)).await
+    }
+
+    /// Sends the form of a checkout that was opened before, for Ann, who collects her books. Sending it again repeats the same
+    /// purchase.
     ///
     /// # Panics
     /// If the page has no such form.
-    pub async fn presses_buy(&self, item: u32) -> Answer {
-        let page = self.opens(&format!("/books/{item}")).await;
-        self.sends_form(item, page.has_status(200)).await
-    }
-
-    /// Sends the purchase form of a page that was opened before. Sending it again repeats the same purchase.
-    pub async fn sends_form(&self, item: u32, page: &Answer) -> Answer {
+    pub async fn checks_out(&self, action: &str, page: &Answer) -> Answer {
         let hidden = |name| (name, hidden(&page.text, name).unwrap_or_else(|| panic!("no {name} in the form: {page}")));
-        let form = [hidden("key"), hidden("token"), ("quantity", "1".to_owned())];
-        let request = self.request(Method::POST, &format!("/books/{item}/buy")).header(ACCEPT, "text/html");
-        self.send(request.form(&form)).await
+        let typed = [("handover", "collection"), ("name", "Ann Lee"), ("email", EMAIL)];
+        let form =
+            [["token", "key", "amount"].map(hidden), typed.map(|(name, value)| (name, value.to_owned()))].concat();
+        self.send(self.request(Method::POST, action).header(ACCEPT, "text/html").form(&form)).await
     }
 
     /// Sends a GET request as a program does, without asking for a page.

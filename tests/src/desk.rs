@@ -16,7 +16,7 @@ pub async fn signs_in_as(browser: &Customer, name: &str, token: &str) -> Answer 
 /// If the sign-in fails.
 pub async fn at_desk(shop: &Cluster, name: &str) -> Customer {
     let browser = shop.customer();
-    signs_in_as(&browser, name, shop.secrets().token.expose()).await.has_status(303);
+    signs_in_as(&browser, name, shop.secrets().operator.expose()).await.has_status(303);
     browser
 }
 

@@ -85,8 +85,8 @@ impl PlacedOrder {
 
     /// Records the payment of its total.
     pub async fn mark_paid(&self, service: &Service) {
-        let cents = self.json["total_cents"].to_string();
-        service.submits(&format!("{}/record", self.desk), &[("what", "paid"), ("cents", &cents)]).await;
+        let amount = typed_amount(self.json["total_cents"].as_u64().expect("a total"));
+        service.submits(&format!("{}/bookings", self.desk), &payment(&amount)).await;
     }
 
     /// Waits for a document, and returns its page. The invoice is at position 0.
@@ -100,6 +100,21 @@ impl PlacedOrder {
         });
         service.desk.opens(&format!("{prefix}{}", number.await)).await
     }
+}
+
+/// Returns the form for `/bookings` that records money as `paid` or `refunded`, after so many other bookings.
+pub const fn booking<'a>(what: &'a str, before: &'a str, amount: &'a str, method: &'a str) -> [(&'a str, &'a str); 5] {
+    [("what", what), ("before", before), ("form", "7"), ("amount", amount), ("method", method)]
+}
+
+/// Returns the form that records an order's first payment, by transfer.
+pub const fn payment(amount: &str) -> [(&str, &str); 5] {
+    booking("paid", "0", amount, "transfer")
+}
+
+/// Returns cents as staff type them, such as `10.70`.
+pub fn typed_amount(cents: u64) -> String {
+    format!("{}.{:02}", cents / 100, cents % 100)
 }
 
 /// Returns the API's JSON for an address in a country.

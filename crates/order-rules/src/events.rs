@@ -184,7 +184,7 @@ pub fn takes_tracking(order: &Order) -> bool {
 
 /// The amounts that staff can record as the payment, in cents: the one that is due, and that of the invoice, which the customer may
 /// have transferred before a credit note.
-pub fn payment_amounts(order: &Order) -> Vec<u64> {
+fn payment_amounts(order: &Order) -> Vec<u64> {
     let due = order.payment_due_cents();
     let invoiced =
         order.invoice().map(|invoice| order.document_amounts(invoice).total_cents()).filter(|cents| *cents > due);

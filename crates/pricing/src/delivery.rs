@@ -172,11 +172,6 @@ impl DeliveryRates {
         let rate = SoldRate { name: chosen.name.clone(), days: chosen.days, alternatives };
         Ok(Shipment { destination, tariff: chosen.tariff.clone(), rate })
     }
-
-    /// A short hash of all rates. A form sends it back, so that a customer pays what the page has shown.
-    pub fn fingerprint(&self) -> String {
-        blake3::hash(format!("{:?}", self.0).as_bytes()).to_hex()[..16].to_owned()
-    }
 }
 
 /// A delivery with its rate.

@@ -17,8 +17,8 @@ use settings::{SaveError, Setting, SettingsForm};
 use std::collections::BTreeMap;
 use web::page::{see_other, status_of};
 
-/// Maximum size of a form, in bytes: the about page at its limit, with every byte encoded as three.
-pub(crate) const FORM_BYTES: usize = 256 * 1024;
+/// Maximum size of a form, in bytes: the introduction at its limit, with every byte encoded as three.
+pub(crate) const FORM_BYTES: usize = 64 * 1024;
 
 /// The query of the page after a form.
 #[derive(Deserialize)]

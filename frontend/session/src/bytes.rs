@@ -1,20 +1,18 @@
 //! Encodes a session as the text in its cookie, and decodes it. The decoder validates everything, even though the text is
 //! signed.
 
-use super::{MAX_JOINS, Member, Seen, Session};
+use super::{MAX_JOINS, Member, Seen, Session, old_formats};
 use base64::{Engine as _, prelude::BASE64_URL_SAFE_NO_PAD};
 use uuid::Uuid;
 
 /// Maximum bytes of a session. Browsers keep cookies of up to 4096 characters, with name and signature (RFC 6265 §6.1).
 const MAX_BYTES: usize = 2_900;
-const FORMAT: u8 = 3;
-/// The format of a session that has former guests. A guest's own session keeps the older format, so that no cart is
-/// lost at an older frontend during an update.
-const FORMAT_WITH_GUESTS: u8 = 4;
+/// The cookie's first byte.
+pub(crate) const FORMAT: u8 = 4;
 
 impl Session {
     pub(crate) fn encode(&self) -> String {
-        let mut bytes = vec![if self.guests.is_empty() { FORMAT } else { FORMAT_WITH_GUESTS }];
+        let mut bytes = vec![FORMAT];
         bytes.extend_from_slice(self.id.as_bytes());
         bytes.push(self.member.is_some().into());
         if let Some(Member { account, name, fingerprint, since_s, session: _ }) = &self.member {
@@ -24,9 +22,7 @@ impl Session {
             bytes.extend_from_slice(&since_s.to_be_bytes());
         }
         encode_ids(&self.joins, &mut bytes);
-        if !self.guests.is_empty() {
-            encode_ids(&self.guests, &mut bytes);
-        }
+        encode_ids(&self.guests, &mut bytes);
         bytes.push(self.in_cart.map_or(0, |units| units.saturating_add(1)));
         self.seen.encode(&mut bytes, MAX_BYTES);
         BASE64_URL_SAFE_NO_PAD.encode(bytes)
@@ -34,11 +30,8 @@ impl Session {
 
     /// Decodes the output of [`encode`](Self::encode); `None` for any other text.
     pub(crate) fn decode(text: &str) -> Option<Self> {
-        let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
-        let (format, mut rest) = bytes.split_first()?;
-        if ![FORMAT, FORMAT_WITH_GUESTS].contains(format) {
-            return None;
-        }
+        let bytes = old_formats::convert_session(BASE64_URL_SAFE_NO_PAD.decode(text).ok()?)?;
+        let mut rest = bytes.strip_prefix(&[FORMAT])?;
         let id = uuid(&mut rest)?;
         let [is_member] = *take(&mut rest)?;
         let member = match is_member {
@@ -53,7 +46,7 @@ impl Session {
             _ => return None,
         };
         let joins = decode_ids(&mut rest)?;
-        let guests = if *format == FORMAT_WITH_GUESTS { decode_ids(&mut rest)? } else { Vec::new() };
+        let guests = decode_ids(&mut rest)?;
         let [in_cart] = *take(&mut rest)?;
         Some(Self { id, member, joins, guests, in_cart: in_cart.checked_sub(1), seen: Seen::decode(rest)? })
     }
@@ -91,9 +84,9 @@ mod tests {
 
     proptest! {
         #[test]
-        fn decoding_any_bytes_never_panics(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
+        fn decoding_any_bytes_never_panics(bytes in prop::collection::vec(any::<u8>(), 0..200), format in 0..=FORMAT) {
             let mut bytes = bytes;
-            bytes.insert(0, FORMAT);
+            bytes.insert(0, format);
             let _ = Session::decode(&BASE64_URL_SAFE_NO_PAD.encode(bytes));
         }
     }

@@ -9,6 +9,7 @@ pub mod allowances;
 mod bytes;
 pub mod contexts;
 mod lists;
+mod old_formats;
 pub mod rate_limiter;
 pub mod seal;
 mod seen;

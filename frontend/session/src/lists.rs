@@ -19,9 +19,7 @@ const LIFETIME: Duration = Duration::days(400);
 /// change.
 const RENEWED_AFTER: u16 = 7;
 /// The cookie's first byte. Each id is followed by a byte that says whether this browser has made the list.
-const FORMAT: u8 = 2;
-/// The first byte of a cookie that has only the ids. Such a cookie may be the only place with the address of a list.
-const FORMAT_1: u8 = 1;
+pub(crate) const FORMAT: u8 = 2;
 
 /// The lists that a browser has opened, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -79,13 +77,13 @@ impl ListCookie {
         BASE64_URL_SAFE_NO_PAD.encode(bytes)
     }
 
-    fn decode(text: &str) -> Option<Self> {
-        let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
-        let (&format, mut rest) = bytes.split_first().filter(|(format, _)| [FORMAT, FORMAT_1].contains(format))?;
+    pub(crate) fn decode(text: &str) -> Option<Self> {
+        let bytes = crate::old_formats::convert_lists(BASE64_URL_SAFE_NO_PAD.decode(text).ok()?);
+        let mut rest = bytes.strip_prefix(&[FORMAT])?;
         let mut cookie = Self { set_on: u16::from_be_bytes(*take(&mut rest)?), ..Self::default() };
         while !rest.is_empty() {
             let list = uuid(&mut rest)?;
-            if format == FORMAT && take(&mut rest)? == &[1] { cookie.add_made(list) } else { cookie.add(list) }
+            if take(&mut rest)? == &[1] { cookie.add_made(list) } else { cookie.add(list) }
         }
         Some(cookie)
     }
@@ -141,13 +139,6 @@ mod tests {
         // The session cookie is signed with another key.
         let session = signer().seal(&super::super::Session::new(Uuid::from_u128(7)), false).value().to_owned();
         assert_eq!(signer().open_lists(Cookie::new(LISTS_COOKIE, session)), ListCookie::default());
-    }
-
-    #[test]
-    fn a_cookie_of_format_1_keeps_its_lists_and_claims_none() {
-        let list = Uuid::from_u128(7);
-        let text = BASE64_URL_SAFE_NO_PAD.encode([&[FORMAT_1, 0, 9], list.as_bytes().as_slice()].concat());
-        assert_eq!(ListCookie::decode(&text), Some(ListCookie { lists: vec![list], made: Vec::new(), set_on: 9 }));
     }
 
     #[test]

@@ -4,7 +4,6 @@ use actix_web::HttpRequest;
 use domain::{Problem, ProblemKind};
 use shop::Shop;
 use web::bearer::{bearer, seller};
-use web::failure::PageRefusal;
 
 pub(crate) const CLOSED: &str = "This shop requires a token for orders without a customer; nothing was bought. Send \
     Authorization: Bearer followed by an API token, or order with a customer at /api/v1/orders.";
@@ -25,20 +24,4 @@ pub(crate) async fn check_anonymous_purchase(shop: &Shop, request: &HttpRequest)
         return Err(Problem::definite(401, ProblemKind::MissingToken, CLOSED));
     }
     seller(request).await.map(drop)
-}
-
-/// Like [`check_anonymous_purchase`], for a form. Its page leads back to `way_back`.
-///
-/// # Errors
-/// 403, because a browser can't answer a 401 with a token.
-pub(crate) async fn check_anonymous_form(
-    shop: &Shop,
-    request: &HttpRequest,
-    way_back: &str,
-) -> Result<(), PageRefusal> {
-    check_anonymous_purchase(shop, request).await.map_err(|problem| {
-        let problem =
-            if problem.status == 503 { problem } else { Problem::definite(403, ProblemKind::MissingToken, CLOSED) };
-        PageRefusal::from(problem).with_way_back(way_back.to_owned())
-    })
 }

@@ -15,8 +15,6 @@ pub fn endpoints() -> Vec<Endpoint> {
     vec![
         at("/sitemap.xml").read(sitemap::index),
         at("/sitemap-{part}").read(sitemap::part),
-        // The former addresses of the parts, which search engines may still request.
-        at("/sitemaps/{part}").read(sitemap::part),
         at("/opds").read(opds::start),
         at("/opds/new").read(opds::new),
         at("/opds/books").read(opds::all),

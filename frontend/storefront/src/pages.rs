@@ -46,7 +46,6 @@ mod own_page;
 mod page_search;
 mod password;
 mod picks;
-mod price;
 mod price_note;
 mod price_tag;
 mod refill;
@@ -93,7 +92,6 @@ fn books() -> Vec<Endpoint> {
         page_at("/series/{name}").read(group::series),
         page_at("/sale").read(group::sale),
         page_at("/books/{id}").read(book::book),
-        page_at("/books/{id}/buy").read(book::back).post(book::buy),
         page_at("/books/{id}/checkout").read(book::back).post(book::buy_now),
         page_at("/books/{id}/events").get(live::events),
         page_at("/find").read(find::find),

@@ -97,13 +97,11 @@ async fn a_guests_cart_is_merged_into_the_members_and_the_page_says_so() {
     assert_eq!(cart.body.matches(" in your account, so ").count(), 1, "only notices that match the cart are shown");
     assert_eq!(quantities(&guest.opens("/cart").await), [(1, 3), (2, 1), (3, 1)]);
     assert_eq!(quantities(&home.opens("/cart").await), [(1, 3), (2, 1), (3, 1)]);
-    let fields = [("key", checkout.field("key")), ("total", checkout.field("total"))];
-    let fields: Vec<(&str, &str)> = fields.iter().map(|(name, value)| (*name, value.as_str())).collect();
-    let bought = guest.posts("/checkout", &checkout, &fields).await;
+    let bought = guest.orders("/checkout", &checkout, &[]).await;
     assert_eq!((bought.status, stage.world.orders()), (303, 1));
     assert_eq!(quantities(&home.opens("/cart").await), []);
     assert!(
-        home.opens("/orders").await.body.contains(bought.header("location")),
+        home.opens("/orders").await.body.contains(bought.header("location").trim_end_matches("?found=1")),
         "the member sees the order on every device"
     );
 }

@@ -3,6 +3,7 @@
 use crate::stage::{Answer, Stage};
 use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// A browser with its cookies.
 pub(crate) struct Browser<'a> {
@@ -44,19 +45,22 @@ impl<'a> Browser<'a> {
         self.keep(Stage::send(request).await)
     }
 
-    /// Sends the form of the book's page `from` unchanged.
-    pub(crate) async fn buys(&mut self, item: u32, from: &Answer) -> Answer {
-        self.sends(item, &[("token", &from.field("token")), ("key", &from.field("key")), ("quantity", "1")]).await
+    /// Sends the form of the checkout `page` for Ann, who collects her books. `more` adds fields, or replaces Ann's.
+    pub(crate) async fn orders(&mut self, action: &str, page: &Answer, more: &[(&str, &str)]) -> Answer {
+        let hidden = ["key", "lines", "total", "amount"].map(|name| (name, page.field(name)));
+        let hidden = hidden.iter().map(|(name, value)| (*name, value.as_str()));
+        let ann = [("handover", "collection"), ("name", "Ann Lee"), ("email", "ann@example.org")];
+        let fields: BTreeMap<&str, &str> = hidden.chain(ann).chain(more.iter().copied()).collect();
+        self.posts(action, page, &Vec::from_iter(fields)).await
     }
 
-    pub(crate) async fn sends(&mut self, item: u32, form: &[(&str, &str)]) -> Answer {
-        let request = self
-            .stage
-            .request_to(self.frontend, Method::POST, &format!("/books/{item}/buy"))
-            .header("Cookie", &self.cookie)
-            .header("Sec-Fetch-Site", "same-origin")
-            .form(form);
-        self.keep(Stage::send(self.speaks(request)).await)
+    /// Buys one copy of a book, and returns the path of the order.
+    pub(crate) async fn buys(&mut self, item: u32) -> String {
+        let checkout = format!("/checkout?book={item}");
+        let page = self.opens(&checkout).await;
+        let bought = self.orders(&checkout, &page, &[]).await;
+        assert_eq!(bought.status, 303, "{bought:?}");
+        bought.header("location").trim_end_matches("?found=1").to_owned()
     }
 
     /// Sends a form of `page`: its token, and these fields.
@@ -87,10 +91,8 @@ impl<'a> Browser<'a> {
     /// Puts books into the cart with the form of the book's page, and returns the cart's page.
     pub(crate) async fn puts_in(&mut self, item: u32, copies: u32) -> Answer {
         let page = self.opens(&format!("/books/{item}")).await;
-        let (item, copies) = (item.to_string(), copies.to_string());
-        let fields = [("key", page.field("key")), ("item", item), ("quantity", copies)];
-        let fields: Vec<(&str, &str)> = fields.iter().map(|(name, value)| (*name, value.as_str())).collect();
-        let answer = self.posts("/cart/items", &page, &fields).await;
+        let answer =
+            self.posts("/cart/items", &page, &[("item", &item.to_string()), ("quantity", &copies.to_string())]).await;
         self.follows(&answer).await
     }
 

@@ -4,21 +4,11 @@ use crate::browser::Browser;
 use crate::cart_pages::quantities;
 use crate::fakes::ReplicaBehaviour;
 use crate::list_pages::to_read;
-use crate::prices::set_price;
-use crate::stage::{Answer, Stage};
+use crate::stage::{Stage, set_price};
 use domain::sale::Refused;
 use domain::{ItemId, Shortfall};
 
 const TWO_COPIES: &str = "/checkout?book=1&quantity=2";
-
-/// Sends the form of a checkout for Ann, with these further fields.
-async fn orders(browser: &mut Browser<'_>, action: &str, page: &Answer, more: &[(&str, &str)]) -> Answer {
-    let hidden = ["key", "lines", "total", "amount"].map(|name| (name, page.field(name)));
-    let mut fields: Vec<(&str, &str)> = hidden.iter().map(|(name, value)| (*name, value.as_str())).collect();
-    fields.extend([("handover", "collection"), ("name", "Ann Lee"), ("email", "ann@example.org")]);
-    fields.extend(more);
-    browser.posts(action, page, &fields).await
-}
 
 #[actix_web::test]
 async fn buy_now_orders_that_book_for_a_customer_and_leaves_the_cart_alone() {
@@ -28,18 +18,28 @@ async fn buy_now_orders_that_book_for_a_customer_and_leaves_the_cart_alone() {
     let book = browser.opens("/books/1").await;
     assert!(book.body.contains("action=\"/books/1/checkout\""), "{}", book.body);
     assert_eq!(browser.posts("/books/1/checkout", &book, &[("quantity", "0")]).await.status, 422);
-    let pressed =
-        browser.posts("/books/1/checkout", &book, &[("key", "k"), ("price", "1000"), ("quantity", "2")]).await;
+    let pressed = browser.posts("/books/1/checkout", &book, &[("quantity", "2")]).await;
     assert_eq!((pressed.header("location"), stage.world.orders()), (TWO_COPIES, 0));
     let page = browser.follows(&pressed).await;
     assert!(page.body.contains("Place order (€20.00 to pay)"), "{}", page.body);
-    let bought = orders(&mut browser, TWO_COPIES, &page, &[]).await;
+    let bought = browser.orders(TWO_COPIES, &page, &[]).await;
     assert!(browser.follows(&bought).await.body.contains("Ann Lee"));
-    assert_eq!(orders(&mut browser, TWO_COPIES, &page, &[]).await.header("location"), bought.header("location"));
+    assert_eq!(browser.orders(TWO_COPIES, &page, &[]).await.header("location"), bought.header("location"));
     assert_eq!((stage.world.orders(), stage.world.sold(1), stage.world.sold(3)), (1, 2, 0));
     assert!(browser.opens("/books/1").await.body.contains("class=\"count\">1<"));
     assert_eq!(quantities(&browser.opens("/cart").await), [(3, 1)]);
     assert_eq!(browser.opens("/checkout?book=999").await.status, 404);
+}
+
+#[actix_web::test]
+async fn a_form_without_a_handover_or_a_total_buys_nothing() {
+    let stage = Stage::open().await;
+    let mut browser = Browser::new(&stage);
+    let page = browser.opens(TWO_COPIES).await;
+    for missing in ["handover", "amount"] {
+        assert_eq!(browser.orders(TWO_COPIES, &page, &[(missing, "")]).await.status, 409, "{missing}");
+    }
+    assert_eq!(stage.world.orders(), 0);
 }
 
 #[actix_web::test]
@@ -48,7 +48,7 @@ async fn a_new_price_is_shown_first_but_a_retry_finds_its_order() {
     let mut browser = Browser::new(&stage);
     let page = browser.opens(TWO_COPIES).await;
     set_price(&stage, 1100).await;
-    let refused = orders(&mut browser, TWO_COPIES, &page, &[]).await;
+    let refused = browser.orders(TWO_COPIES, &page, &[]).await;
     assert_eq!((refused.status, stage.world.orders(), refused.field("key")), (409, 0, page.field("key")));
     for words in
         ["cost €10.00</a> when you last looked, but now costs €11.00.", "Place order (€22.00 to pay)", "Ann Lee"]
@@ -58,17 +58,17 @@ async fn a_new_price_is_shown_first_but_a_retry_finds_its_order() {
     for name in ["orderA", "orderB"] {
         stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
     }
-    let lost = orders(&mut browser, TWO_COPIES, &refused, &[]).await;
+    let lost = browser.orders(TWO_COPIES, &refused, &[]).await;
     assert_eq!((lost.status, lost.field("key"), lost.field("name")), (503, page.field("key"), "Ann Lee".into()));
     assert!(lost.body.contains("action=\"/checkout?book=1&#38;quantity=2\""), "{}", lost.body);
     for name in ["orderA", "orderB"] {
         stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
-    let bought = orders(&mut browser, TWO_COPIES, &lost, &[]).await;
+    let bought = browser.orders(TWO_COPIES, &lost, &[]).await;
     assert_eq!(bought.status, 303, "{bought:?}");
     set_price(&stage, 1200).await;
-    assert_eq!(orders(&mut browser, TWO_COPIES, &lost, &[]).await.header("location"), bought.header("location"));
+    assert_eq!(browser.orders(TWO_COPIES, &lost, &[]).await.header("location"), bought.header("location"));
     assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
 }
 
@@ -80,14 +80,14 @@ async fn fewer_copies_can_be_taken_at_the_checkout() {
     let short =
         Shortfall { item: ItemId(1), requested: "2".parse().expect("a quantity"), left: Some(1), on_sale: None };
     stage.world.refuse(Refused::Short { lines: vec![short] });
-    let refused = orders(&mut browser, TWO_COPIES, &page, &[]).await;
+    let refused = browser.orders(TWO_COPIES, &page, &[]).await;
     assert!(refused.status == 409 && refused.body.contains("Only 1 left."), "{refused:?}");
     stage.world.refusals.lock().clear();
-    let one = orders(&mut browser, TWO_COPIES, &refused, &[("mend", "1 1")]).await;
+    let one = browser.orders(TWO_COPIES, &refused, &[("mend", "1 1")]).await;
     for words in ["action=\"/checkout?book=1&#38;quantity=1\"", "Place order (€10.00 to pay)", "Ann Lee"] {
         assert!(one.body.contains(words), "{words}: {}", one.body);
     }
-    assert_eq!(orders(&mut browser, "/checkout?book=1&quantity=1", &one, &[]).await.status, 303);
+    assert_eq!(browser.orders("/checkout?book=1&quantity=1", &one, &[]).await.status, 303);
     assert_eq!(stage.world.sold(1), 1);
 }
 
@@ -104,15 +104,15 @@ async fn a_gift_has_a_customer_and_is_given_when_its_order_exists() {
     let (early, late) = (first.opens(checkout).await, second.opens(checkout).await);
     assert!(!second.opens(&list).await.body.contains("Already taken"), "the checkout takes nothing");
     set_price(&stage, 1100).await;
-    let dearer = orders(&mut first, checkout, &early, &[]).await;
+    let dearer = first.orders(checkout, &early, &[]).await;
     assert_eq!((dearer.status, stage.world.orders()), (409, 0), "{dearer:?}");
-    let given = orders(&mut first, checkout, &dearer, &[]).await;
+    let given = first.orders(checkout, &dearer, &[]).await;
     assert!(first.follows(&given).await.body.contains("Ann Lee"));
     set_price(&stage, 1200).await;
-    assert_eq!(orders(&mut first, checkout, &dearer, &[]).await.header("location"), given.header("location"));
+    assert_eq!(first.orders(checkout, &dearer, &[]).await.header("location"), given.header("location"));
     assert!(given.header("location").starts_with(first.follows(&pressed).await.header("location")));
-    let late = orders(&mut second, checkout, &late, &[]).await;
-    for refused in [orders(&mut second, checkout, &late, &[]).await, second.opens(checkout).await] {
+    let late = second.orders(checkout, &late, &[]).await;
+    for refused in [second.orders(checkout, &late, &[]).await, second.opens(checkout).await] {
         assert!(refused.status == 409 && refused.body.contains("Someone is already giving this book"), "{refused:?}");
     }
     assert_eq!(second.opens(&checkout.replace("book=1", "book=3")).await.status, 422, "it is not on the list");

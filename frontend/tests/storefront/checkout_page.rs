@@ -2,18 +2,16 @@
 
 use crate::browser::Browser;
 use crate::cart_pages::quantities;
-use crate::fakes::{ReplicaBehaviour, book};
-use crate::stage::{Answer, Stage};
+use crate::fakes::ReplicaBehaviour;
+use crate::stage::{Answer, Stage, set_price};
 use domain::sale::Refused;
 use domain::{ItemId, Quantity, Shortfall};
 use futures::future::join_all;
 use reqwest::Method;
 
-/// Sends the checkout's form unchanged.
+/// Sends the form of the cart's checkout.
 async fn presses(browser: &mut Browser<'_>, page: &Answer) -> Answer {
-    let fields = ["key", "lines", "total", "amount"].map(|name| (name, page.field(name)));
-    let fields: Vec<(&str, &str)> = fields.iter().map(|(name, value)| (*name, value.as_str())).collect();
-    browser.posts("/checkout", page, &fields).await
+    browser.orders("/checkout", page, &[]).await
 }
 
 #[actix_web::test]
@@ -38,22 +36,21 @@ async fn a_guest_without_javascript_buys_a_book_and_finds_the_receipt_again() {
     assert!(guest.opens("/cart").await.body.contains("Your basket is empty"));
     assert_eq!(guest.opens("/checkout").await.header("location"), "/cart");
     let orders = guest.opens("/orders").await;
-    assert!(orders.body.contains(bought.header("location")) && orders.body.contains("and 1 other"), "{}", orders.body);
+    let path = bought.header("location").trim_end_matches("?found=1");
+    assert!(orders.body.contains(path) && orders.body.contains("and 1 other"), "{}", orders.body);
     assert_eq!((stage.world.orders(), stage.world.sold(1), stage.world.sold(3)), (1, 1, 2));
 }
 
 #[actix_web::test]
-async fn a_guest_who_leaves_an_address_finds_the_order_by_its_number_in_any_browser() {
+async fn a_guest_finds_the_order_by_its_number_in_any_browser() {
     let stage = Stage::open().await;
     let mut guest = Browser::new(&stage);
     guest.puts_in(1, 1).await;
     let page = guest.opens("/checkout").await;
-    let (key, total) = (page.field("key"), page.field("total"));
-    let with = |email| [("key", key.as_str()), ("total", total.as_str()), ("email", email)];
-    let wrong = guest.posts("/checkout", &page, &with("ada")).await;
+    let wrong = guest.orders("/checkout", &page, &[("email", "ada")]).await;
     assert_eq!((wrong.status, wrong.body.contains("href=\"#email\">Enter an email address")), (422, true), "{wrong:?}");
     assert!(wrong.body.contains("value=\"ada\"") && stage.world.orders() == 0);
-    let bought = guest.posts("/checkout", &page, &with(" Ada@Example.org ")).await;
+    let bought = guest.orders("/checkout", &page, &[("email", " Ada@Example.org ")]).await;
     let receipt = guest.follows(&bought).await;
     assert!(receipt.body.contains("using the order number and your email address"), "{}", receipt.body);
     let order = bought.header("location").split('?').next().expect("a path");
@@ -69,13 +66,6 @@ async fn a_guest_who_leaves_an_address_finds_the_order_by_its_number_in_any_brow
     }
     let found = other.posts_as_it_is("/orders", &[("number", "196"), ("email", "ADA@example.org")]).await;
     assert_eq!((found.status, found.header("location")), (303, order));
-    // A customer who goes back and corrects the address sends the same form. It is the same order, with the new address.
-    let again = guest.posts("/checkout", &page, &with("bob@example.org")).await;
-    assert_eq!((again.header("location").split('?').next(), stage.world.orders()), (Some(order), 1));
-    for (email, status) in [("ada@example.org", 404), ("bob@example.org", 303)] {
-        let answer = other.posts_as_it_is("/orders", &[("number", "196"), ("email", email)]).await;
-        assert_eq!(answer.status, status, "{email}: {answer:?}");
-    }
     for _ in 0..10 {
         other.posts_as_it_is("/orders", &[("number", "1"), ("email", "ada@example.org")]).await;
     }
@@ -145,25 +135,13 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
     assert_eq!((stage.world.sold(1), stage.world.sold(2), stage.world.sold(3)), (2, 3, 0));
 }
 
-/// Raises the price of book 1 to €11.00.
-async fn becomes_dearer(stage: &Stage) {
-    let dearer = {
-        let mut books = stage.world.books.lock();
-        let stored = books.get_mut(&ItemId(1)).expect("it is there");
-        stored.cost.value = book(1, "", "", 1100, 0).cost.value;
-        stored.cost.stamp.0 += 1;
-        stored.clone()
-    };
-    stage.push(&[dearer]).await;
-}
-
 #[actix_web::test]
 async fn a_price_that_changed_since_the_page_was_seen_is_shown_before_it_is_paid() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     browser.puts_in(1, 2).await;
     let page = browser.opens("/checkout").await;
-    becomes_dearer(&stage).await;
+    set_price(&stage, 1100).await;
     let refused = presses(&mut browser, &page).await;
     assert_eq!((refused.status, stage.world.orders()), (409, 0), "{refused:?}");
     for words in
@@ -230,7 +208,7 @@ async fn retry_finds_the_order_even_after_a_price_change() {
         stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
-    becomes_dearer(&stage).await;
+    set_price(&stage, 1100).await;
     let again = presses(&mut browser, &lost).await;
     assert!(browser.follows(&again).await.body.contains("Order O7"));
     assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
@@ -270,6 +248,10 @@ async fn a_form_of_another_session_buys_nothing() {
     for (name, value) in [("Sec-Fetch-Site", "cross-site"), ("Sec-Purpose", "prefetch"), ("Origin", "http://evil")] {
         let request = stage.request(Method::POST, "/checkout").header("Cookie", &mine.cookie).header(name, value);
         assert_eq!(Stage::send(request.form(&[("token", &token), ("key", &key)])).await.status, 403, "{value}");
+    }
+    let forged = format!("{}x", &mine.cookie[..mine.cookie.len() - 1]);
+    for cookie in ["", &forged] {
+        assert_eq!(presses(&mut Browser::with_cookie(&stage, cookie), &page).await.status, 403, "{cookie}");
     }
     assert_eq!(mine.posts("/checkout", &page, &[]).await.status, 400, "no key");
     assert_eq!(mine.posts("/checkout", &page, &[("key", "two words")]).await.status, 400);

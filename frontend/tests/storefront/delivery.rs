@@ -14,23 +14,16 @@ const ADA: [(&str, &str); 9] = [
     ("city", "Berlin"),
     ("country", "DE"),
     ("note", "<b>ring twice</b>"),
-    ("gift_message", ""),
+    ("amount", "2390"),
 ];
 
 /// Signs in at the desk, and saves these settings.
 async fn sets(operator: &mut Browser<'_>, stage: &Stage, settings: &[(&str, &str)]) -> Answer {
-    let token = stage.secrets.token.expose().to_owned();
+    let token = stage.secrets.operator.expose().to_owned();
     operator.opens("/desk/sign-in").await;
     operator.posts_as_it_is("/desk/sign-in", &[("name", "Ann"), ("token", &token)]).await;
     let page = operator.opens("/desk/settings").await;
     operator.posts("/desk/settings", &page, settings).await
-}
-
-/// Sends the form of the checkout as the second release has it, without the total on its button.
-async fn orders(browser: &mut Browser<'_>, page: &Answer, fields: &[(&str, &str)]) -> Answer {
-    let hidden = ["key", "lines", "total", "prices"].map(|name| (name, page.field(name)));
-    let hidden = hidden.iter().map(|(name, value)| (*name, value.as_str()));
-    browser.posts("/checkout", page, &hidden.chain(fields.iter().copied()).collect::<Vec<_>>()).await
 }
 
 #[actix_web::test]
@@ -46,12 +39,13 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     for words in ["Free on orders of €30.00 or more (Germany).", "Total to pay</dt> <dd>€20.00"] {
         assert!(page.body.contains(words), "{words}: {}", page.body);
     }
-    let incomplete = orders(&mut guest, &page, &[("handover", "delivery"), ("name", "Ada"), ("country", "DE")]).await;
+    let incomplete =
+        guest.orders("/checkout", &page, &[("handover", "delivery"), ("email", ""), ("country", "DE")]).await;
     assert_eq!((incomplete.status, stage.world.orders()), (422, 0), "{incomplete:?}");
     for field in ["email", "street", "postal_code", "city"] {
         assert!(incomplete.body.contains(&format!("<a href=\"#{field}\">")), "{field}: {}", incomplete.body);
     }
-    let bought = orders(&mut guest, &incomplete, &ADA).await;
+    let bought = guest.orders("/checkout", &incomplete, &ADA).await;
     let receipt = guest.follows(&bought).await;
     for words in ["Kurfürstendamm 1<br/>10719 Berlin", "€3.90", "€23.90", "Includes 7% VAT", "€1.56"] {
         assert!(receipt.body.contains(words), "{words}: {}", receipt.body);
@@ -79,8 +73,7 @@ async fn no_order_is_priced_without_the_stored_settings_and_staff_can_correct_th
         }
     };
     stage.shops[0].settings.change(from_another_version).await.expect("stored");
-    let collection = [("handover", "collection"), ("name", "Ada"), ("email", "ada@example.org")];
-    let waiting = orders(&mut guest, &page, &collection).await;
+    let waiting = guest.orders("/checkout", &page, &[]).await;
     let anonymous = stage.buy(1, "anonymous").await;
     assert_eq!((waiting.status, anonymous.status, stage.world.orders()), (503, 503, 0), "{waiting:?} {anonymous:?}");
 
@@ -89,7 +82,7 @@ async fn no_order_is_priced_without_the_stored_settings_and_staff_can_correct_th
     assert!(today.body.contains("The shop can’t sell until you correct a saved setting."), "{today:?}");
     assert_eq!(sets(&mut operator, &stage, &[("vat", "DE 7")]).await.status, 303);
     let page = guest.opens("/checkout").await;
-    let bought = orders(&mut guest, &page, &collection).await;
+    let bought = guest.orders("/checkout", &page, &[]).await;
     assert!(guest.follows(&bought).await.body.contains("Includes 7% VAT"));
 }
 
@@ -98,16 +91,17 @@ async fn a_delivery_cost_that_the_page_did_not_show_is_not_charged() {
     let stage = Stage::open().await;
     let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
     sets(&mut operator, &stage, &[("delivery", "DE 3.90")]).await;
-    guest.puts_in(1, 1).await;
+    guest.puts_in(1, 2).await;
     let page = guest.opens("/checkout").await;
     sets(&mut operator, &stage, &[("delivery", "DE 4.90")]).await;
-    let refused = orders(&mut guest, &page, &ADA).await;
-    assert!(refused.body.contains("The delivery charge has changed, so we haven’t placed your order"), "{refused:?}");
+    let refused = guest.orders("/checkout", &page, &ADA).await;
+    assert!(refused.status == 409 && refused.body.contains("€24.90"), "{refused:?}");
     let france = ADA.map(|(name, value)| (name, if name == "country" { "FR" } else { value }));
-    let nowhere = orders(&mut guest, &refused, &france).await;
+    let nowhere = guest.orders("/checkout", &refused, &france).await;
     assert!(nowhere.body.contains("Sorry, we don’t deliver to this country"), "{nowhere:?}");
     assert_eq!(stage.world.orders(), 0);
-    assert_eq!(orders(&mut guest, &refused, &ADA).await.status, 303);
+    let confirmed = [&ADA[..], &[("amount", "2490")]].concat();
+    assert_eq!(guest.orders("/checkout", &refused, &confirmed).await.status, 303);
 }
 
 #[actix_web::test]
@@ -143,8 +137,7 @@ async fn a_name_is_one_line_on_the_page_and_in_the_api() {
     assert_eq!(order.json()["customer"]["name"], "Ada King Lovelace");
     guest.puts_in(1, 1).await;
     let page = guest.opens("/checkout").await;
-    let form = [("key", "k"), ("handover", "collection"), ("name", name), ADA[1]];
-    let bought = guest.posts("/checkout", &page, &form).await;
+    let bought = guest.orders("/checkout", &page, &[("name", name)]).await;
     assert!(guest.follows(&bought).await.body.contains("Ada King Lovelace"));
 }
 
@@ -162,8 +155,7 @@ async fn orders_with_a_customer_are_limited_by_network_address() {
         assert!(allowed < 1000, "the API has no limit");
     }
     assert!(allowed >= 300, "{allowed}");
-    let form = [("key", "k"), ("total", "1"), ("handover", "collection"), ADA[0], ADA[1]];
-    while guest.posts("/checkout", &page, &form).await.status != 429 {
+    while guest.orders("/checkout", &page, &[("amount", "1")]).await.status != 429 {
         allowed += 1;
         assert!(allowed < 1000, "the page has no limit");
     }

@@ -187,33 +187,6 @@ async fn both_catalogs_down_is_503_but_known_books_are_shown_as_old() {
 }
 
 #[actix_web::test]
-async fn a_browser_that_could_not_buy_gets_a_form_with_the_same_key() {
-    let mut stage = Stage::open().await;
-    let (page, cookie) = {
-        let mut browser = Browser::new(&stage);
-        let page = browser.opens("/books/1").await;
-        (page, browser.cookie)
-    };
-    stage.stop("orderA").await;
-    stage.stop("orderB").await;
-    let paused = {
-        let mut browser = Browser::with_cookie(&stage, &cookie);
-        browser.buys(1, &page).await
-    };
-    assert_eq!((paused.status, paused.header("retry-after")), (503, "1"));
-    assert!(
-        paused.body.contains("Checkout is temporarily unavailable") && paused.body.contains("You can keep browsing")
-    );
-    assert_eq!(paused.field("key"), page.field("key"));
-    stage.restart("orderA");
-    stage.until("orderA", "ready").await;
-    let mut browser = Browser::with_cookie(&stage, &cookie);
-    let bought = browser.buys(1, &paused).await;
-    assert_eq!(bought.status, 303, "{bought:?}");
-    assert_eq!(stage.world.sold(1), 1);
-}
-
-#[actix_web::test]
 async fn page_promises_no_quick_return_of_stranded_units() {
     let stage = Stage::open().await;
     for (holder, heading) in [
@@ -222,8 +195,8 @@ async fn page_promises_no_quick_return_of_stranded_units() {
     ] {
         stage.world.refuse(Refused::HeldElsewhere { item: ItemId(2), holder: holder.into() });
         let mut browser = Browser::new(&stage);
-        let book = browser.opens("/books/2").await;
-        let page = browser.buys(2, &book).await;
+        let checkout = browser.opens("/checkout?book=2").await;
+        let page = browser.orders("/checkout?book=2", &checkout, &[]).await;
         assert_eq!(page.status, 503);
         assert!(page.body.contains(heading), "{page:?}");
     }

@@ -115,8 +115,7 @@ async fn visited(stage: &Stage) -> (Browser<'_>, Vec<String>) {
     let list = browser.opens(paths.last().expect("a list")).await;
     let to_read = list.body.split("<a href=\"/lists/").find(|part| part.find('"') == Some(64)).expect("a link to read");
     paths.push(format!("/lists/{}", &to_read[..64]));
-    let page = browser.opens("/books/1").await;
-    paths.push(browser.buys(1, &page).await.header("location").to_owned());
+    paths.push(browser.buys(1).await);
     (browser, paths)
 }
 
@@ -139,8 +138,7 @@ async fn no_german_page_contains_an_english_sentence() {
     browser.puts_in(3, 90).await;
     speaks_german("a checkout that falls short", &browser.opens("/checkout").await);
     let checkout = browser.opens("/checkout").await;
-    let key = checkout.field("key");
-    let refused = browser.posts("/checkout", &checkout, &[("key", &key)]).await;
+    let refused = browser.orders("/checkout", &checkout, &[]).await;
     assert_eq!(refused.status, 409);
     speaks_german("a checkout that was refused", &refused);
     let signs = [("email", "ada@example.org"), ("password", "correct horse")];
@@ -179,8 +177,8 @@ async fn errors_are_in_german_too() {
     let page = browser.opens("/books/1").await;
     let list = browser.opens(&paths[paths.len() - 3]).await;
     for (path, fields, status) in [
-        ("/books/1/buy", vec![("quantity", "1")], 400),
-        ("/books/1/buy", vec![("key", "k"), ("quantity", "x")], 422),
+        ("/checkout?book=1", vec![], 400),
+        ("/books/1/checkout", vec![("quantity", "x")], 422),
         ("/cart/items", vec![], 400),
         ("/cart/items/2", vec![("quantity", "2")], 404),
         ("/cart/items/1", vec![("quantity", "x")], 422),
@@ -200,7 +198,7 @@ async fn errors_are_in_german_too() {
         assert_eq!(answer.status, 422, "{fields:?}");
         speaks_german("a list", &answer);
     }
-    let stranger = browser.posts_as_it_is("/books/1/buy", &[("token", "x"), ("key", "k")]).await;
+    let stranger = browser.posts_as_it_is("/checkout?book=1", &[("token", "x"), ("key", "k")]).await;
     assert_eq!(stranger.status, 403);
     speaks_german("a form with an invalid token", &stranger);
     let cookie = browser.cookie.clone();

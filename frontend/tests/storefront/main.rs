@@ -20,7 +20,6 @@ mod old_formats;
 mod order_history;
 mod orders;
 mod pages;
-mod prices;
 mod proxies;
 mod reading;
 mod records;

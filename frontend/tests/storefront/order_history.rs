@@ -14,12 +14,6 @@ fn who(name: &str) -> Value {
 }
 
 impl Browser<'_> {
-    /// Buys a book with the form of its page, and returns the address of the order.
-    async fn buys_one(&mut self, item: u32) -> String {
-        let page = self.opens(&format!("/books/{item}")).await;
-        self.buys(item, &page).await.header("location").to_owned()
-    }
-
     /// Returns the numbers of the orders that the API lists for this browser, and the next cursor.
     async fn numbers(&mut self, query: &str) -> (Vec<u64>, Value) {
         let answer = self.calls(Method::GET, &format!("{ORDERS}{query}"), None).await;
@@ -37,7 +31,7 @@ async fn orders_are_listed_newest_first_in_parts() {
     assert_eq!(browser.numbers("").await, (vec![], Value::Null), "no session, no orders");
     let mut places = Vec::new();
     for item in [1, 2, 3] {
-        places.push(browser.buys_one(item).await);
+        places.push(browser.buys(item).await);
     }
     assert_eq!(browser.numbers("").await, (vec![198, 197, 196], Value::Null));
     let (first, next) = browser.numbers("?limit=2").await;
@@ -58,7 +52,7 @@ async fn a_long_list_of_orders_continues_behind_a_link() {
     let stage = Stage::open_with(vec![crate::fakes::book(1, "A book", "novels", 100, 100)]).await;
     let mut browser = Browser::new(&stage);
     for _ in 0..21 {
-        browser.buys_one(1).await;
+        browser.buys(1).await;
     }
     let page = browser.opens("/orders").await;
     assert_eq!(page.body.matches("\">Order ").count(), 20);
@@ -72,10 +66,10 @@ async fn no_visitor_sees_the_orders_of_another_guest_or_member() {
     let stage = Stage::open().await;
     stage.buy(1, "nobodys").await;
     let (mut guest, mut member, mut stranger) = (Browser::new(&stage), Browser::new(&stage), Browser::new(&stage));
-    let guests = guest.buys_one(1).await;
+    let guests = guest.buys(1).await;
     member.opens("/books/2").await;
     member.calls(Method::POST, "/api/v1/accounts", Some(who("ada"))).await;
-    let members = member.buys_one(2).await;
+    let members = member.buys(2).await;
     stranger.opens("/books/3").await;
     assert_eq!(stranger.numbers("").await.0, [] as [u64; 0]);
     assert_eq!(guest.numbers("").await.0, [197]);
@@ -102,7 +96,7 @@ async fn a_session_from_before_a_new_password_sees_no_orders_of_the_account() {
     let stage = Stage::open().await;
     let mut owner = Browser::new(&stage);
     owner.calls(Method::POST, "/api/v1/accounts", Some(who("ada"))).await;
-    owner.buys_one(1).await;
+    owner.buys(1).await;
     let stolen = owner.cookie.clone();
     let given = json!({"old": "correct horse", "new": "battery staple"});
     assert_eq!(owner.calls(Method::PUT, "/api/v1/session/password", Some(given)).await.status, 200);
@@ -118,18 +112,18 @@ async fn session_from_before_a_password_change_cannot_buy() {
     let lists = owner.opens("/lists").await;
     let made = owner.posts("/lists", &lists, &[("do", "make"), ("kind", "gift"), ("what", "1")]).await;
     let gifts = to_read(&owner.follows(&made).await);
-    let (book, gift) = (owner.opens("/books/1").await, owner.opens(&gifts).await);
+    let (checkout, gift) = (owner.opens("/checkout?book=1").await, owner.opens(&gifts).await);
     let stolen = owner.cookie.clone();
     let given = json!({"old": "correct horse", "new": "battery staple"});
     assert_eq!(owner.calls(Method::PUT, "/api/v1/session/password", Some(given)).await.status, 200);
     let thief = || Browser::with_cookie(&stage, &stolen);
-    let bought = thief().buys(1, &book).await;
-    assert_eq!((bought.status, bought.header("location")), (303, "/sign-in?next=%2Fbooks%2F1"));
-    let gave = thief().posts(&gifts, &gift, &[("do", "give"), ("item", "1")]).await;
+    let bought = thief().orders("/checkout?book=1", &checkout, &[]).await;
+    assert_eq!(
+        (bought.status, bought.header("location")),
+        (303, "/sign-in?next=%2Fcheckout%3Fbook%3D1%26quantity%3D1")
+    );
+    let gave = thief().posts(&gifts, &gift, &[("do", "review"), ("item", "1")]).await;
     assert_eq!(gave.header("location"), format!("/sign-in?next={}", gifts.replace('/', "%2F")), "{gave:?}");
-    let form = [("key", "k"), ("handover", "collection"), ("name", "Eve"), ("email", "eve@example.org")];
-    let ordered = thief().posts("/checkout?book=1", &book, &form).await;
-    assert!(ordered.header("location").starts_with("/sign-in?next=%2Fcheckout"), "{ordered:?}");
     let one = || Some(json!({"lines": [{"item": 1, "quantity": 1}]}));
     let refused = thief().calls(Method::POST, ORDERS, one()).await;
     assert_eq!((refused.status, &refused.json()["type"]), (401, &json!("not-signed-in")));
@@ -137,7 +131,7 @@ async fn session_from_before_a_password_change_cannot_buy() {
     assert_eq!(owner.calls(Method::POST, ORDERS, one()).await.status, 201);
     // The browser was redirected and is a guest now, so it can buy like any other.
     let mut guest = Browser::with_cookie(&stage, &bought.cookie());
-    assert!(guest.buys_one(1).await.starts_with("/orders/"));
+    assert!(guest.buys(1).await.starts_with("/orders/"));
 }
 
 #[actix_web::test]
@@ -145,11 +139,11 @@ async fn without_a_quorum_of_cart_replicas_a_member_can_buy_but_not_list_orders(
     let stage = Stage::open().await;
     let (mut member, mut guest) = (Browser::new(&stage), Browser::new(&stage));
     member.calls(Method::POST, "/api/v1/accounts", Some(who("ada"))).await;
-    guest.buys_one(1).await;
+    guest.buys(1).await;
     for name in ["cartA", "cartB"] {
         stage.world.set_mood(name, ReplicaBehaviour::Refuses);
     }
-    assert!(member.buys_one(1).await.starts_with("/orders/"));
+    assert!(member.buys(1).await.starts_with("/orders/"));
     let listed = member.calls(Method::GET, ORDERS, None).await;
     assert_eq!((listed.status, &listed.json()["type"]), (503, &json!("order-out-of-reach")));
     let page = member.opens("/orders").await;
@@ -166,7 +160,7 @@ async fn without_a_quorum_of_cart_replicas_a_member_can_buy_but_not_list_orders(
 async fn order_list_warns_of_gaps_while_a_replica_is_down() {
     let mut stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
-    browser.buys_one(1).await;
+    browser.buys(1).await;
     let whole = browser.calls(Method::GET, ORDERS, None).await;
     assert_eq!((whole.status, whole.header("x-stale")), (200, ""));
     let cookie = browser.cookie.clone();

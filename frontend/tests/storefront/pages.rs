@@ -58,11 +58,11 @@ async fn stock_and_prices_are_shown_as_text() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     for (id, stock, price) in
-        [(1, "In stock for collection</span><input", "€10.00"), (4, "Last copy", "€8.00"), (5, "Sold out", "€12.50")]
+        [(1, "In stock for collection</span>", "€10.00"), (4, "Last copy", "€8.00"), (5, "Sold out", "€12.50")]
     {
         let page = browser.opens(&format!("/books/{id}")).await;
         assert!(page.body.contains(stock) && page.body.contains(price), "{id}: {}", page.body);
-        assert_eq!(page.body.contains("name=\"key\""), id != 5, "a sold-out book has no form");
+        assert_eq!(page.body.contains("class=\"buy\""), id != 5, "a sold-out book has no form");
     }
     let topic = browser.opens("/topics/graduate%20school").await.body;
     assert!(topic.contains("stock in\">In stock<") && !topic.contains("Last copy"), "{topic}");
@@ -70,17 +70,11 @@ async fn stock_and_prices_are_shown_as_text() {
 }
 
 #[actix_web::test]
-async fn a_purchase_leads_to_its_order_and_a_double_click_to_the_same_one() {
+async fn a_purchase_leads_to_its_private_order() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
-    let page = browser.opens("/books/1").await;
-    let first = browser.buys(1, &page).await;
-    assert_eq!(first.status, 303, "{first:?}");
-    let second = browser.buys(1, &page).await;
-    assert_eq!((second.status, second.header("location")), (303, first.header("location")));
-    assert_eq!(stage.world.sold(1), 1);
-
-    let order = browser.opens(first.header("location")).await;
+    let link = browser.buys(1).await;
+    let order = browser.opens(&link).await;
     assert_eq!(order.status, 200);
     for words in
         ["Order O7", "How to get a good grade", "€10.00", "21 November 2025", "name=\"robots\" content=\"noindex\""]
@@ -91,15 +85,13 @@ async fn a_purchase_leads_to_its_order_and_a_double_click_to_the_same_one() {
     assert_eq!(order.header("referrer-policy"), "no-referrer");
     let after = browser.opens("/books/1").await;
     assert!(after.body.contains("max=\"14\""), "the new count: {}", after.body);
-    assert_ne!(after.field("key"), page.field("key"), "a new page is a new purchase");
 }
 
 #[actix_web::test]
 async fn an_order_is_found_by_its_secret_link_alone() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
-    let page = browser.opens("/books/1").await;
-    let link = browser.buys(1, &page).await.header("location").to_owned();
+    let link = browser.buys(1).await;
     assert_eq!(Browser::new(&stage).opens(&link).await.status, 200, "the link alone opens the order");
     for path in ["/orders/196", "/orders/00000000-0000-4000-8000-000000000000", &link.to_uppercase()] {
         let page = Browser::new(&stage).opens(path).await;
@@ -110,83 +102,13 @@ async fn an_order_is_found_by_its_secret_link_alone() {
 }
 
 #[actix_web::test]
-async fn a_form_of_another_session_buys_nothing() {
-    let stage = Stage::open().await;
-    let (mut mine, mut theirs) = (Browser::new(&stage), Browser::new(&stage));
-    let (my_page, their_page) = (mine.opens("/books/1").await, theirs.opens("/books/1").await);
-    let my_cookie = mine.cookie.clone();
-
-    let stolen = mine.buys(1, &their_page).await;
-    assert_eq!(stolen.status, 403);
-    assert!(stolen.body.contains("href=\"/books/1\""), "it shows the way back: {}", stolen.body);
-    let (key, token) = (my_page.field("key"), my_page.field("token"));
-    assert_eq!(mine.sends(1, &[("key", &key)]).await.status, 403, "no token");
-    assert_eq!(mine.sends(1, &[("key", &key), ("token", "")]).await.status, 403, "an empty token");
-    mine.cookie = String::new();
-    assert_eq!(mine.buys(1, &my_page).await.status, 403, "no cookie");
-    mine.cookie = format!("{}x", &my_cookie[..my_cookie.len() - 1]);
-    assert_eq!(mine.buys(1, &my_page).await.status, 403, "a forged cookie");
-
-    for (name, value) in
-        [("Sec-Fetch-Site", "cross-site"), ("Sec-Fetch-Site", "same-site"), ("Origin", "http://evil.example")]
-    {
-        let request = stage
-            .request(Method::POST, "/books/1/buy")
-            .header("Cookie", &my_cookie)
-            .header(name, value)
-            .form(&[("token", &token), ("key", &key)]);
-        assert_eq!(Stage::send(request).await.status, 403, "{name}: {value}");
-    }
-    assert_eq!(stage.world.sold(1), 0);
-}
-
-#[actix_web::test]
-async fn an_invalid_form_is_explained_and_buys_nothing() {
-    let stage = Stage::open().await;
-    let mut browser = Browser::new(&stage);
-    let page = browser.opens("/books/3").await;
-    let (key, token) = (page.field("key"), page.field("token"));
-    let with =
-        |quantity: &'static str| [("token", token.clone()), ("key", key.clone()), ("quantity", quantity.to_owned())];
-    for (quantity, status) in [("0", 422), ("-3", 422), ("x", 422), ("101", 422), ("11", 409)] {
-        let form = with(quantity);
-        let form: Vec<(&str, &str)> = form.iter().map(|(name, value)| (*name, value.as_str())).collect();
-        let answer = browser.sends(3, &form).await;
-        assert_eq!(answer.status, status, "{quantity}");
-        assert!(answer.body.starts_with("<!doctype html>"));
-    }
-    assert_eq!(browser.sends(3, &[("token", &token)]).await.status, 400, "no key");
-    assert_eq!(browser.sends(3, &[("token", &token), ("key", &key), ("coupon", "1")]).await.status, 422);
-    assert_eq!(stage.world.sold(3), 0);
-}
-
-#[actix_web::test]
 async fn second_buyer_of_the_last_copy_sees_sold_out() {
     let stage = Stage::open().await;
     let (mut quick, mut slow) = (Browser::new(&stage), Browser::new(&stage));
-    let (first, second) = (quick.opens("/books/4").await, slow.opens("/books/4").await);
-    assert_eq!(quick.buys(4, &first).await.status, 303);
-    let late = slow.buys(4, &second).await;
-    assert_eq!(late.status, 409);
-    assert!(
-        late.body.contains("Sorry, the last copy has just been sold") && late.body.contains("Sold out"),
-        "{}",
-        late.body
-    );
-    assert!(late.body.contains("role=\"alert\""));
-}
-
-#[actix_web::test]
-async fn an_old_form_with_another_number_leads_to_the_order_it_was_for() {
-    let stage = Stage::open().await;
-    let mut browser = Browser::new(&stage);
-    let page = browser.opens("/books/1").await;
-    let order = browser.buys(1, &page).await.header("location").to_owned();
-    let again =
-        browser.sends(1, &[("token", &page.field("token")), ("key", &page.field("key")), ("quantity", "2")]).await;
-    assert_eq!(again.status, 422);
-    assert!(again.body.contains(&order), "{}", again.body);
-    assert_eq!(stage.world.sold(1), 1);
+    let page = slow.opens("/checkout?book=4").await;
+    quick.buys(4).await;
+    let late = slow.orders("/checkout?book=4", &page, &[]).await;
+    assert!(late.status == 409 && late.body.contains("Sold out") && late.body.contains("role=\"alert\""), "{late:?}");
 }
 
 #[actix_web::test]
@@ -196,8 +118,7 @@ async fn a_hostile_title_is_text_on_every_page() {
     all.push(book(6, title, "</a><b>topic", 100, 3));
     let stage = Stage::open_with(all).await;
     let mut browser = Browser::new(&stage);
-    let page = browser.opens("/books/6").await;
-    let order = browser.buys(6, &page).await.header("location").to_owned();
+    let order = browser.buys(6).await;
     for path in [
         "/",
         "/books/6",
@@ -251,10 +172,10 @@ async fn errors_under_page_addresses_are_pages_that_help() {
         assert_eq!((answer.status, answer.header("content-type")), (status, "text/html; charset=utf-8"), "{path}");
         assert!(answer.body.contains(words), "{path}: {}", answer.body);
     }
-    let large = stage.request(Method::POST, "/books/1/buy").form(&[("token", "x".repeat(20_000))]);
+    let large = stage.request(Method::POST, "/books/1/checkout").form(&[("token", "x".repeat(20_000))]);
     let large = Stage::send(large).await;
     assert_eq!((large.status, large.body.contains("Too much at once")), (413, true));
-    let plain = stage.request(Method::POST, "/books/1/buy").body("token=1");
+    let plain = stage.request(Method::POST, "/books/1/checkout").body("token=1");
     assert_eq!(Stage::send(plain).await.status, 415);
     // Under other paths, the format depends on the client.
     let program = stage.get("/nowhere").await;
@@ -266,7 +187,7 @@ async fn errors_under_page_addresses_are_pages_that_help() {
 #[actix_web::test]
 async fn the_buy_address_itself_leads_back_to_the_book() {
     let stage = Stage::open().await;
-    let page = Browser::new(&stage).opens("/books/1/buy").await;
+    let page = Browser::new(&stage).opens("/books/1/checkout").await;
     assert_eq!((page.status, page.header("location")), (303, "/books/1"));
 }
 

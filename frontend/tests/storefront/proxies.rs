@@ -10,12 +10,15 @@ use tier_clients::cache::CacheMode;
 async fn buys(stage: &Stage, frontend: usize, origin: &str, forwarded: &[(&str, &str)]) -> Answer {
     let through =
         |request: RequestBuilder| forwarded.iter().fold(request, |sent, (name, value)| sent.header(*name, *value));
-    let page = Stage::send(through(stage.request_to(frontend, Method::GET, "/books/1"))).await;
-    let form = through(stage.request_to(frontend, Method::POST, "/books/1/buy"))
+    let page = Stage::send(through(stage.request_to(frontend, Method::GET, "/checkout?book=1"))).await;
+    let form = through(stage.request_to(frontend, Method::POST, "/checkout?book=1"))
         .header("Cookie", page.cookie())
         .header("Origin", origin)
-        .header("Referer", format!("{origin}/books/1"));
-    Stage::send(form.form(&[("token", page.field("token")), ("key", page.field("key"))])).await
+        .header("Referer", format!("{origin}/checkout?book=1"));
+    let hidden = ["token", "key", "amount"].map(|name| (name, page.field(name)));
+    let typed = [("handover", "collection"), ("name", "Ann"), ("email", "ann@example.org")]
+        .map(|(name, value)| (name, value.into()));
+    Stage::send(form.form(&[hidden, typed].concat())).await
 }
 
 #[actix_web::test]

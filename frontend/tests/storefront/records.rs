@@ -154,7 +154,7 @@ async fn units_at_a_catalog_that_is_down_are_shown_as_held_at_the_other_branch()
     for (item, words) in [(1, "To be confirmed"), (2, "Last copy"), (3, "To be confirmed"), (4, "Last copy")] {
         let page = browser.opens(&format!("/books/{item}")).await;
         assert!(page.body.contains(words), "{item}: {}", page.body);
-        assert!(page.body.contains("name=\"key\""), "it may come back at any moment: {}", page.body);
+        assert!(page.body.contains("class=\"buy\""), "it may come back at any moment: {}", page.body);
     }
     stage.world.holders.lock().clear();
 }

@@ -26,7 +26,7 @@ async fn a_retirement_that_one_form_does_not_finish_goes_on_with_the_next_and_ad
     *stage.world.left_behind.lock() = 12;
     stage.stop("catalogB").await;
     stage.until("catalogB", "down").await;
-    let token = stage.secrets.token.expose().to_owned();
+    let token = stage.secrets.operator.expose().to_owned();
     let mut browser = Browser::new(&stage);
     browser.opens("/desk/sign-in").await;
     let signed_in = browser.posts_as_it_is("/desk/sign-in", &[("name", "Ann"), ("token", &token)]).await;

@@ -284,3 +284,14 @@ impl Stage {
         Self::send(request).await
     }
 }
+
+/// Changes the price of book 1 at the catalogs and in the frontend, with a newer stamp than all earlier prices.
+pub(crate) async fn set_price(stage: &Stage, cents: u64) {
+    let dearer = {
+        let mut books = stage.world.books.lock();
+        let book = books.get_mut(&domain::ItemId(1)).expect("a book");
+        (book.cost.value, book.cost.stamp.0) = (domain::Money::from_cents(cents).expect("a price"), cents);
+        book.clone()
+    };
+    assert_eq!(stage.push(&[dearer]).await.status / 100, 2);
+}

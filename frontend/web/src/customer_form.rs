@@ -63,8 +63,6 @@ impl CustomerForm {
     /// # Errors
     /// If the others are not a `T`.
     pub fn split<T: DeserializeOwned>(pairs: Vec<(String, String)>) -> Result<(Self, T), Problem> {
-        let is_collection = pairs.iter().any(|(name, value)| name == "handover" && value == "collection");
-        let has_billing_fields = pairs.iter().any(|(name, _)| name.starts_with("billing_"));
         let mut form = Self::default();
         let mut others = form_urlencoded::Serializer::new(String::new());
         for (name, value) in pairs {
@@ -73,12 +71,6 @@ impl CustomerForm {
             } else {
                 others.append_pair(&name, &value);
             }
-        }
-        // Forms of earlier releases have one address. A collection can only mean it for the invoice.
-        let has_address = !form.delivery.street.trim().is_empty() && !form.delivery.city.trim().is_empty();
-        if is_collection && has_address && !has_billing_fields {
-            form.billing = form.delivery.clone();
-            form.has_billing = "yes".into();
         }
         Ok((form, parse_pairs(others.finish().as_bytes())?))
     }
@@ -122,8 +114,7 @@ impl CustomerForm {
     /// Returns the fields for a form that sends them again.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let mut form = self.clone();
-        // Without any billing field, it would be a form of an earlier release.
-        let values = form.values_mut().filter(|(name, value)| !value.is_empty() || *name == "billing_name");
+        let values = form.values_mut().filter(|(_, value)| !value.is_empty());
         values.map(|(name, value)| (name, std::mem::take(value))).collect()
     }
 
@@ -322,17 +313,6 @@ mod tests {
     fn read(form: &CustomerForm, handover: Handover) -> Result<Customer, Vec<Error>> {
         let mut reader = FieldReader::new(ENGLISH);
         form.read(handover, &mut reader).ok_or(reader.errors)
-    }
-
-    #[test]
-    fn the_only_address_of_a_collection_is_the_billing_address() {
-        let old = form(&format!("{ANN}&handover=collection&company=Town Library&{BERLIN}"));
-        let customer = read(&old, Handover::Collection).expect("valid");
-        assert_eq!(customer.address, None);
-        assert_eq!(
-            ENGLISH.billing_address(&customer, None),
-            ["Town Library", "Ann Lee", "Musterweg 1", "10115 Berlin", "Germany"]
-        );
     }
 
     #[test]

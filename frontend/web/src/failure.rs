@@ -227,7 +227,7 @@ struct FailurePage<'a> {
 }
 
 /// Returns the problem of a purchase that was not made. Its page must not promise that stranded units are back within seconds,
-/// so they have a problem type of their own here. In the API they are `held-elsewhere`, as in the first release.
+/// so they have a problem type of their own here. In the API they are `held-elsewhere`.
 pub fn of_purchase(error: &PurchaseError) -> Problem {
     let problem = Problem::from(error);
     match error {
@@ -242,7 +242,6 @@ fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> TitledT
     match (status.as_u16(), kind) {
         (400, _) => failures.bad_request(),
         (403, ProblemKind::WrongListToken | ProblemKind::ReadOnlyLink) => failures.list_forbidden(),
-        (403, ProblemKind::MissingToken) => failures.needs_customer(),
         (403, ProblemKind::OrderLimit) => failures.order_limit(),
         (403, _) => failures.forbidden(),
         (404, ProblemKind::NoCarts | ProblemKind::NoAccounts) => failures.no_carts(),

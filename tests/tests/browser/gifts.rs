@@ -79,17 +79,4 @@ async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(en
     giver.clicks(".mark button").await;
     giver.says(".given", "You’re giving this (bought elsewhere)").await;
     giver.assert_accessible("gift-marked").await;
-    // A page that was opened before an update of the shop still buys at once, and may send an old price.
-    let reader = driver.browser().await;
-    reader.opens(&format!("{}/books/11", shop.url("frontend"))).await;
-    reader.says("#offer .price", "€9.50").await;
-    let is_old = "
-        const form = document.querySelector('form.buy');
-        form.elements.price.value = '900';
-        form.action = '/books/11/buy';
-        form.submit();";
-    reader.runs_sync(is_old, &[]).await;
-    reader.says("#new-price", "The price has changed, so we haven’t placed your order").await;
-    reader.assert_error_summary().await;
-    reader.assert_accessible("book-new-price").await;
 }

@@ -187,7 +187,7 @@ async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Eng
     fill_field(&browser, "main input[name=name]", "Ann").await;
     browser.presses(Key::Tab).await;
     browser.wait_for_focus("main input[name=token]").await;
-    browser.writes(shop.secrets().token.expose()).await;
+    browser.writes(shop.secrets().operator.expose()).await;
     browser.sends(Key::Enter).await;
     browser.says("h1", "Today").await;
     follow_link(&browser, ".side a[href='/desk/books']").await;

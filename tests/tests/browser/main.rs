@@ -125,7 +125,7 @@ impl Way {
 async fn goes_to_the_desk(browser: &Browser<'_>, shop: &Cluster) {
     browser.opens(&format!("{}/desk/sign-in", shop.url("frontend"))).await;
     browser.types("input[name=name]", "Ann").await;
-    browser.types("input[name=token]", shop.secrets().token.expose()).await;
+    browser.types("input[name=token]", shop.secrets().operator.expose()).await;
     browser.clicks("main button").await;
     browser.says("h1", "Today").await;
 }

@@ -76,7 +76,9 @@ async fn a_visitor_without_a_session_sees_nothing_of_the_desk_and_changes_nothin
         assert!(answer.has_status(303).header("location").starts_with("/desk/sign-in"), "{path}: {answer}");
     }
     assert_eq!(browser.opens("/desk/events").await.status, 401);
-    for token in ["", "x", &shop.secrets().token.expose()[1..], "a customer's password"] {
+    for token in
+        ["", "x", &shop.secrets().operator.expose()[1..], shop.secrets().token.expose(), "a customer's password"]
+    {
         let answer = signs_in_as(&browser, "Ann", token).await;
         assert!(answer.status == 401 && answer.header("set-cookie").is_empty(), "{answer}");
     }
@@ -118,7 +120,7 @@ async fn signing_out_takes_the_session_from_the_browser_and_guesses_are_slowed()
 async fn signing_in_needs_a_name_and_the_change_log_needs_a_session() {
     let shop = small_shop().start().await;
     let browser = shop.customer();
-    let token = shop.secrets().token.expose();
+    let token = shop.secrets().operator.expose();
     for name in ["", "   ", &"x".repeat(61), "two\nlines"] {
         let answer = signs_in_as(&browser, name, token).await;
         assert!(answer.status == 422 && answer.header("set-cookie").is_empty(), "{name:?}: {answer}");

@@ -80,11 +80,6 @@ async fn closed_purchases_need_a_customer_or_a_token() {
     visitor.send(order().bearer_auth(&reader.secret)).await.is_problem(403, "wrong-role");
     visitor.send(post("/api/v1/cart/items").json(&json!({"item": 1}))).await.has_status(200);
     visitor.send(post("/api/v1/cart/checkout")).await.is_problem(401, "no-token");
-    let token = hidden(&visitor.opens("/books/1").await.text, "token").expect("a form");
-    for action in ["/books/1/buy", "/checkout"] {
-        let page = visitor.send(post(action).form(&[("token", token.as_str()), ("key", "k")])).await;
-        assert!(page.has_status(403).text.contains("Please order at the checkout"), "{action}: {page}");
-    }
     shop.customer().wait_for_copies(1, 19).await;
 
     visitor.send(post("/buy?id=1").bearer_auth(&till.secret)).await.has_status(200);

@@ -6,7 +6,7 @@ use tests::desk::{at_desk, sends_from};
 use tests::{Answer, Customer, assert_has, assert_lacks, between, hidden, wait_until};
 
 const PAGE: &str = "/desk/settings/appearance";
-const PICKS: &str = "/desk/settings/appearance/picks";
+const PICKS: &str = "/desk/pages/picks";
 
 async fn saves(desk: &Customer, fields: &[(&str, &str)]) -> Answer {
     sends_from(desk, PAGE, PAGE, fields).await
@@ -55,11 +55,11 @@ async fn the_owner_writes_the_home_page_and_the_about_page() {
     edit("q", "978-0-306-40615-7").await.has_status(303);
     assert_has(&edit("q", "volume").await.has_status(200).text, &["There are more matches."]);
     assert_has(&edit("q", "zzzzzz").await.has_status(422).text, &["No listed book matches"]);
-    for (field, id) in [("add", "7"), ("add", "7"), ("add", "8"), ("up", "8"), ("up", "31")] {
-        edit(field, id).await.has_status(303);
+    for button in ["add:7", "add:7", "add:8", "up:8", "up:31"] {
+        edit("do", button).await.has_status(303);
     }
     assert_eq!(picks(&visitor).await, ["31", "8", "7"]);
-    edit("remove", "31").await.has_status(303);
+    edit("do", "remove:31").await.has_status(303);
     sends_from(&desk, PAGE, "/desk/books/archive", &[("what", "archive"), ("book-8", "yes")]).await.has_status(303);
     assert_eq!(picks(&visitor).await, ["7"]);
     assert_has(&desk.opens("/desk/pages/picks").await.text, &["Archived, not shown"]);

@@ -91,12 +91,14 @@ async fn an_order_is_found_by_address_parcel_and_payment_until_it_is_erased() {
         "0221 987654",
         "0221 987654 ext. 3",
     ];
-    for status in [303, 404] {
+    for is_erased in [false, true] {
         for query in queries {
-            let found = service.desk.opens(&format!("/desk/orders?number={query}")).await;
-            assert_eq!(found.status, status, "{query}");
+            let found = service.desk.opens(&format!("/desk/orders?q={query}")).await;
+            let shows_order =
+                found.header("location") == order.desk || found.text.contains(&format!("{}\"", order.desk));
+            assert_eq!(shows_order, !is_erased, "{query}: {found}");
         }
-        if status == 303 {
+        if !is_erased {
             order.submit(service, "/erase", &[]).await;
         }
     }

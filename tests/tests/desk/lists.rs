@@ -103,11 +103,8 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
     lists(&service, "/desk/orders?tab=to-collect", &[]).await.has_text(&["Nothing ready to collect"]);
     lists(&service, "/desk/orders?handover=counter", &[]).await.has_text(&["No orders match these filters"]);
 
-    // The addresses of earlier releases.
     lists(&service, "/desk/orders?state=placed", &[&abroad, &on_hold, &anonymous]).await;
     lists(&service, "/desk/orders?to_do=advance-payment", &[&on_hold]).await;
-    let cursor = format!("{:012x}{}", 4_000_000_000_000_u64, "0".repeat(32));
-    lists(&service, &format!("/desk/orders?state=placed&cursor={cursor}"), &[&anonymous, &on_hold, &abroad]).await;
 
     let file = async |query: &str| {
         let file = service.desk.opens(&format!("/desk/orders.csv?{query}")).await;
@@ -116,10 +113,10 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
         rows.map(|cells| format!("{} {}", cells[0], cells[11..15].join(","))).collect::<Vec<_>>()
     };
     assert_eq!(
-        file("state=placed").await[..2],
+        file("state=placed").await[3..],
         [
-            format!("{} ,collection,open,", anonymous.short_number()),
-            format!("{} Nora Notreal,delivery,open,", on_hold.short_number())
+            format!("{} Nora Notreal,delivery,open,", on_hold.short_number()),
+            format!("{} ,collection,open,", anonymous.short_number())
         ]
     );
     let invoice = invoice_number(&service, &collected).await;
@@ -208,11 +205,6 @@ async fn the_search_box_finds_orders_and_books() {
     for text in &numbers {
         leads_to(&service, &format!("/desk/orders?q={text}"), &ann).await;
     }
-    for text in numbers.iter().map(String::as_str).chain(["Ann+Lee", "ann.lee%40example.org"]) {
-        leads_to(&service, &format!("/desk/orders?number={text}"), &ann).await;
-    }
-    lists(&service, "/desk/orders?number=lee", &[&bob, &ann]).await;
-    service.desk.opens("/desk/orders?number=xylophone").await.has_status(404).has_text(&["No orders found"]);
 }
 
 #[tokio::test]

@@ -16,7 +16,7 @@ use stripe_double::{Fault, Operation, Times};
 use tests::desk::sends_from;
 use tests::online::PayingShop;
 use tests::service::{Service, TASK_TIMEOUT, ada, until_status};
-use tests::trade::PlacedOrder;
+use tests::trade::{PlacedOrder, booking};
 use tests::{Customer, wait_until};
 
 /// Each way to get the books, and to pay for them.
@@ -104,6 +104,10 @@ impl<'s> Order<'s> {
         self.service.submits(&format!("/desk/orders/{}/record", self.number), fields).await;
     }
 
+    async fn book(&self, fields: &[(&str, &str)]) {
+        self.service.submits(&format!("/desk/orders/{}/bookings", self.number), fields).await;
+    }
+
     /// Waits until the order's page links this number of documents, and returns their numbers.
     async fn wait_for_documents(&self, count: usize) -> Vec<String> {
         wait_until(TASK_TIMEOUT, &format!("{count} documents"), async || {
@@ -153,9 +157,9 @@ async fn returned_order(service: &Service, language: &'static str, handover: Han
     let total = match handover {
         Handover::Collection => {
             customer.as_object_mut().expect("an object").remove("address");
-            "3210"
+            "32.10"
         }
-        Handover::Delivery => "3600",
+        Handover::Delivery => "36.00",
     };
     let order = Order::place(service, language, customer).await;
     order.advance("packed").await;
@@ -164,12 +168,12 @@ async fn returned_order(service: &Service, language: &'static str, handover: Han
     }
     order.advance("shipped").await;
     order.wait_for_mails(2).await;
-    order.record(&[("what", "paid"), ("cents", total)]).await;
+    order.book(&booking("paid", "0", total, "transfer")).await;
     order.post(303, &format!("/orders/{}/withdraw", order.id), &[("item", "1")]).await;
     order.wait_for_mails(3).await;
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "2"), ("disposal", "shelf"), ("credit", "true")];
     order.record(&returned).await;
-    order.record(&[("what", "refunded"), ("cents", "2140")]).await;
+    order.book(&booking("refunded", "1", "21.40", "transfer")).await;
     order.mails_and_documents(4).await.assert(&name);
 }
 
@@ -181,7 +185,7 @@ async fn cancelled_order(service: &Service, language: &'static str) {
     let order = Order::place(service, language, customer).await;
     order.post(303, &format!("/orders/{}/cancel", order.id), &[("item", "2")]).await;
     order.wait_for_mails(2).await;
-    order.record(&[("what", "paid"), ("cents", "2530")]).await;
+    order.book(&booking("paid", "0", "25.30", "transfer")).await;
     order.wait_for_documents(1).await;
     order.advance("cancelled").await;
     order.mails_and_documents(3).await.assert("cancelled");

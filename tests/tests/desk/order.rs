@@ -5,7 +5,7 @@ use crate::small_shop;
 use serde_json::json;
 use tests::desk::next_action;
 use tests::service::{Service, orders};
-use tests::trade::{EMAIL, PlacedOrder, address};
+use tests::trade::{EMAIL, PlacedOrder, address, booking, payment};
 use tests::{assert_has, assert_lacks, hidden};
 
 const SHOP: &str = "shop@example.org";
@@ -60,7 +60,7 @@ async fn a_delivery_has_one_next_action_at_a_time_and_its_tracking_reaches_the_c
     let ids: Vec<&str> = mails.iter().filter(|mail| mail.text.contains(pasted)).map(|mail| mail.id.as_str()).collect();
     assert!(ids.len() == 2 && ids[0] != ids[1], "{ids:?}");
 
-    let paid = [("what", "paid"), ("before", "0"), ("amount", "25.30"), ("method", "transfer")];
+    let paid = booking("paid", "0", "25.30", "transfer");
     let page = order.submit(&service, "/bookings", &paid).await;
     assert_page("order-paid", &page);
     assert_eq!(next_action(&page), None);
@@ -82,7 +82,7 @@ async fn a_delivery_has_one_next_action_at_a_time_and_its_tracking_reaches_the_c
     assert_has(&third.submit(&service, "", &[("to", "packed")]).await, &["name=\"carrier\" value=\"GLS\""]);
     let page = earlier.submit(&service, "", &[("to", "packed")]).await;
     assert_eq!(next_action(&page), Some("Mark as collected and paid"));
-    let handover = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "cash")];
+    let handover = [("what", "handed-over"), ("before", "0"), ("form", "7"), ("cents", "1070"), ("method", "cash")];
     service.shows(&earlier.desk, "2 other orders").await;
     let page = earlier.submit(&service, "/bookings", &handover).await;
     assert_page("order-handed-over", &page);
@@ -137,10 +137,9 @@ async fn an_invoice_stays_as_it_was_and_late_or_foreign_changes_are_refused() {
         (format!("/orders/{}", bought.string("/uuid")), format!("/desk/orders/{}", bought.integer("/number")));
     service.posts_as_guest(409, &format!("{link}/withdraw"), &[("item", "1")]).await;
     service.posts_as_guest(422, &format!("{link}/cancel"), &[("item", "3")]).await;
-    service.posts(&desk, &[("to", "packed"), ("lines", "3")]).await.has_status(409);
+    service.posts(&desk, &[("to", "packed"), ("copies", "2")]).await.has_status(409);
     service.submits(&desk, &[("to", "packed")]).await;
     service.posts_as_guest(409, &format!("{link}/cancel"), &[("item", "1")]).await;
-    service.posts(&format!("{desk}/record"), &[("what", "paid"), ("cents", "1")]).await.has_status(409);
     let anonymous = service.shop.customer().buys(1, 1).await.expect("bought").uuid;
     service.posts_as_guest(403, &format!("/orders/{anonymous}/cancel"), &[("item", "1")]).await;
 
@@ -149,7 +148,7 @@ async fn an_invoice_stays_as_it_was_and_late_or_foreign_changes_are_refused() {
     let before = service.shows(&format!("{invoice}.pdf"), "%PDF-").await.text;
     service.submits("/desk/books/1/edit", &[("title", "Persuasion")]).await;
     service.submits("/desk/settings", &[("name", "Other Books"), ("vat", "DE 19")]).await;
-    service.submits(&format!("{desk}/record"), &[("what", "paid"), ("cents", "3600")]).await;
+    service.submits(&format!("{desk}/bookings"), &payment("36.00")).await;
     service.submits(&format!("{desk}/erase"), &[]).await;
     assert!(service.shows(&format!("{invoice}.pdf"), "%PDF-").await.text == before, "the file has changed");
     for words in

@@ -11,7 +11,7 @@ use tests::hidden;
 use tests::online::{Money, PayingShop};
 use tests::service::{Service, ada, until_status};
 use tests::special_orders::{BADGER, COMMA, LEDGER, SUPPLIERS, in_days, number_in, receives, waits_for};
-use tests::trade::{EMAIL, PlacedOrder};
+use tests::trade::{EMAIL, PlacedOrder, booking};
 use tests::{Answer, assert_has, assert_lacks, assert_lacks_wording, plain_text};
 use uuid::Uuid;
 
@@ -91,9 +91,7 @@ async fn a_deposit_for_a_moved_book_is_refunded_first_too() {
 
 async fn assert_refund_comes_first(service: &Service) {
     let first = preorder(service, &[1, 4], json!({"name": "Ann Lee", "email": EMAIL}), "in-advance").await;
-    first
-        .submit(service, "/bookings", &[("what", "paid"), ("before", "0"), ("amount", "40"), ("method", "transfer")])
-        .await;
+    first.submit(service, "/bookings", &booking("paid", "0", "40", "transfer")).await;
     let split = format!("{}/split", first.desk);
     service.desk.opens(&split).await.has_text(&["They pay for those books again"]);
     service.submits(&split, &[("copies", "1")]).await;
@@ -105,7 +103,7 @@ async fn assert_refund_comes_first(service: &Service) {
     receives(service, &[BADGER]).await;
     service.desk.wait_for_text(&second.desk, &["hasn’t been refunded yet"]).await;
     assert_lacks_wording(&service.subjects(EMAIL).join("\n"), &["payment is due"]);
-    first.submit(service, "/record", &[("what", "refunded"), ("cents", "1600")]).await;
+    first.submit(service, "/bookings", &booking("refunded", "1", "16", "transfer")).await;
     assert_has(&service.mail(EMAIL, "payment is due").await.text, &["€16.00"]);
 }
 

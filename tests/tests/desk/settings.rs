@@ -46,7 +46,7 @@ async fn rows_keep_their_entries_and_overwrite_no_colleague() {
     send_section(&service, &moved, &["vat.shown"], &austria).await.has_status(303);
     assert_eq!([stored(&service, "country").await, stored(&service, "vat").await], ["AT", "AT 10"]);
 
-    let orders = [("orders.ticks", ""), ("collection_days", "10"), ("lapse_days.tick", "yes")];
+    let orders = [("lapse_days.box", ""), ("collection_days", "10"), ("lapse_days.tick", "yes")];
     let late = service.posts(SETTINGS, &[&orders[..], &[("reminder_days", "10")]].concat()).await;
     assert_has(&late.has_status(422).text, &["Enter a number below 10."]);
     service.submits(SETTINGS, &[&orders[..], &[("reminder_days", "5")]].concat()).await;

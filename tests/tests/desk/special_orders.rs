@@ -5,6 +5,7 @@ use regex::Regex;
 use tests::counter::{Clerk, STOCK, lines_of, list_of, wait_for_stock};
 use tests::service::Service;
 use tests::special_orders::{BADGER, COMMA, LEDGER, cancels, orders_for, receives};
+use tests::trade::payment;
 use tests::{Answer, plain_text};
 
 /// Fails unless the text of a page has this pattern. The letter of an order's number depends on the replica.
@@ -50,7 +51,7 @@ async fn a_line_with_too_few_copies_keeps_those_that_are_there() {
     service.mail("elif@example.org", "Nothing to pay yet").await;
     service.shows(&order, "1 of 3 here so far").await;
     // A deposit is taken, but even the whole amount does not let the order be packed.
-    let paid = service.follows(&format!("{order}/record"), &[("what", "paid"), ("cents", "4700")]).await;
+    let paid = service.follows(&format!("{order}/bookings"), &payment("47.00")).await;
     paid.has_text(&["Paid €47.00", "Awaiting stock"]);
     service.posts(&order, &[("to", "packed")]).await.has_status(409);
     let counter = Clerk::new(service.desk.clone(), "count").await;

@@ -117,7 +117,7 @@ async fn libraries_fill_the_form_while_the_owner_allows_it() {
             "Bookend (shop@b%C3%BCcher.example)",
         ],
     );
-    service.submits("/desk/settings", &[("shop.ticks", "")]).await;
+    service.submits("/desk/settings", &[("isbn_lookup.box", "")]).await;
     assert_eq!(form(&service, GERMAN, "Turn this on").await, "|||||||||");
 }
 

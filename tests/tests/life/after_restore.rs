@@ -203,10 +203,11 @@ async fn after_a_restore_a_gift_stays_given_and_the_link_of_a_lost_one_is_not_re
     let shop = Cluster::builder().in_files().start().await;
     let (_, early) = new_gift_list(&shop.customer(), "4").await;
     let (_, late) = new_gift_list(&shop.customer(), "4").await;
-    // The token comes from the page that still has a form.
+    let page_of = |to_give: &str| format!("/checkout?list={}&book=4", to_give.trim_start_matches("/lists/"));
+    // The form comes from the checkout that still has one.
     let give = async |to_give: &str| {
         let giver = shop.customer();
-        sends_from(&giver, &late, to_give, &[("do", "give"), ("item", "4")]).await
+        giver.checks_out(&page_of(to_give), &giver.opens(&page_of(&late)).await).await
     };
     give(&early).await.has_status(303);
     let file = back_up(&shop).await;

@@ -43,7 +43,7 @@ async fn assert_price(service: &Service, euros: u64) {
 }
 
 async fn submit(customer: &Customer, page: &Answer) -> Answer {
-    let names = ["token", "key", "lines", "total", "amount", "prices"];
+    let names = ["token", "key", "lines", "total", "amount"];
     let values = names.map(|name| hidden(&page.text, name).expect(name));
     let typed = [("name", "Ann Lee"), ("email", EMAIL), ("handover", "collection")];
     let form: Vec<_> = names.into_iter().zip(values.iter().map(String::as_str)).chain(typed).collect();

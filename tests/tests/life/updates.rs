@@ -12,6 +12,7 @@ use tests::desk::{at_desk, saves_backup_key};
 use tests::gift_cards::GiftCard;
 use tests::service::Service;
 use tests::special_orders::{LEDGER, ORDERABLE_STOCK, import, number_in, orders_for};
+use tests::trade::{payment, typed_amount};
 use tests::{Builder, Cluster, assert_has, seed};
 
 async fn read_order(service: &Service, number: &str) -> domain::order::Order {
@@ -50,8 +51,8 @@ async fn update_sell_and_roll_back(builder: Builder) {
     let lost = sell(&service, "tom").await;
     assert!(import(&service, "id,title\n1,Renamed\n", &[]).await.status.success());
     shop.customer().wait_for_text("/find?q=renamed", &["€24.00"]).await;
-    let cents = read_order(&service, &before.0.to_string()).await.payable_amounts().total_cents().to_string();
-    service.submits(&format!("/desk/orders/{}/record", before.0), &[("what", "paid"), ("cents", &cents)]).await;
+    let cents = read_order(&service, &before.0.to_string()).await.payable_amounts().total_cents();
+    service.submits(&format!("/desk/orders/{}/bookings", before.0), &payment(&typed_amount(cents))).await;
     service.submits(&format!("/desk/orders/{}/erase", before.0), &[]).await;
     // An order that has only sent a mail loses no step.
     let sent_ms = tests::hidden(&service.shows(&mailed, "Send again").await.text, "mail").expect("a mail");

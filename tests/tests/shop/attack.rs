@@ -148,9 +148,9 @@ async fn a_caller_without_the_token_of_this_cluster_is_refused_everywhere() {
     assert_serves(&shop).await;
 }
 
-/// Opens a book's page and returns its cookie and the hidden fields of its form.
+/// Opens the checkout of a book and returns its cookie and the hidden fields of its form.
 async fn page(shop: &Cluster) -> (String, String, String) {
-    let page = shop.customer().opens(&format!("/books/{BOOK}")).await;
+    let page = shop.customer().opens(&format!("/checkout?book={BOOK}")).await;
     let cookie = page.header("set-cookie").split(';').next().unwrap_or_default().to_owned();
     let hidden = |name: &str| {
         let field =
@@ -160,16 +160,17 @@ async fn page(shop: &Cluster) -> (String, String, String) {
     (cookie, hidden("token"), hidden("key"))
 }
 
-/// Sends the purchase form of a book's page.
+/// Sends the form of that checkout.
 async fn send_form(shop: &Cluster, cookie: &str, token: &str, key: &str, more: &[(&str, &str)]) -> Answer {
-    let mut request = shop.request(Method::POST, "frontend", &format!("/books/{BOOK}/buy"));
+    let mut request = shop.request(Method::POST, "frontend", &format!("/checkout?book={BOOK}"));
     if !cookie.is_empty() {
         request = request.header("Cookie", cookie);
     }
     for (name, value) in more {
         request = request.header(*name, *value);
     }
-    Answer::to(request.form(&[("token", token), ("key", key), ("quantity", "1")])).await
+    let ann = [("handover", "collection"), ("name", "Ann Lee"), ("email", "ann@example.org")];
+    Answer::to(request.form(&[[("token", token), ("key", key), ("amount", "1250")], ann].concat())).await
 }
 
 #[tokio::test]

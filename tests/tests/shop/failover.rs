@@ -227,18 +227,18 @@ async fn buy_without_order_replicas_is_503_within_a_second() {
     let shop = shop_with_plenty().await;
     let customer = shop.customer();
     customer.buys(1, 1).await.expect("all are up");
-    let form = customer.opens("/books/3").await;
+    let form = customer.opens("/checkout?book=3").await;
     form.has_status(200);
     shop.kill("orderA").await;
     shop.kill("orderB").await;
     assert_quick_refusals(&shop).await;
-    assert_error_page(&customer.sends_form(3, &form).await);
+    assert_error_page(&customer.checks_out("/checkout?book=3", &form).await);
     // Customers can still look at books.
     customer.looks_up(5).await.expect("the catalogs are up");
     customer.opens("/books/6").await.has_status(200);
     shop.restart("orderB").await;
     assert_sells_to_many(&shop).await;
-    let receipt = customer.sends_form(3, &form).await;
+    let receipt = customer.checks_out("/checkout?book=3", &form).await;
     assert_eq!(receipt.status, 303, "the form that failed buys now: {receipt}");
     shop.restart("orderA").await;
     shop.wait_for_agreement(AGREEMENT).await;

@@ -28,8 +28,6 @@ async fn sitemap_leads_robots_to_every_book_and_topic() {
         assert!(listed.iter().all(|page| page.starts_with(&format!("{folder}/"))), "search engines ignore {listed:?}");
         pages.extend(listed);
     }
-    let before = shop.get("frontend", "/sitemaps/0.xml").await;
-    assert_eq!(before.has_status(200).text, shop.get("frontend", "/sitemap-0.xml").await.text);
     let books = shop.get("frontend", "/api/v1/books?limit=1000").await.has_status(200).json();
     let books = books["books"].as_array().expect("books").clone();
     assert!(books.len() > 100, "the seed's books");
@@ -42,7 +40,7 @@ async fn sitemap_leads_robots_to_every_book_and_topic() {
         shop.get("frontend", &page[origin.len()..]).await.has_status(200);
     }
     assert!(topics > 0 && pages.contains(&format!("{origin}/")), "{pages:?}");
-    assert_has(&shop.get("frontend", "/sitemaps/85899.xml").await.has_status(404).text, &["no-such-part"]);
+    assert_has(&shop.get("frontend", "/sitemap-85899.xml").await.has_status(404).text, &["no-such-part"]);
     shop.kill("catalogA").await;
     wait_until(Duration::from_secs(5), "the other catalog serves the sitemap too", async || {
         let index = shop.get("frontend", "/sitemap.xml").await;

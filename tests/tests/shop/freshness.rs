@@ -126,9 +126,10 @@ async fn after_ones_own_purchase_no_page_shows_the_old_count() {
 async fn a_form_sent_twice_buys_once_and_one_that_is_not_ours_buys_nothing() {
     let shop = Cluster::pairs().stock(seed::books([(1, 10)])).start().await;
     let customer = shop.customer();
-    let page = customer.opens("/books/1").await;
-    let (first, second) = tokio::join!(customer.sends_form(1, &page), customer.sends_form(1, &page));
-    let reload = customer.sends_form(1, &page).await;
+    let checkout = "/checkout?book=1";
+    let page = customer.opens(checkout).await;
+    let (first, second) = tokio::join!(customer.checks_out(checkout, &page), customer.checks_out(checkout, &page));
+    let reload = customer.checks_out(checkout, &page).await;
     assert_eq!(first.status, 303, "{first}");
     assert!(first.header("location").starts_with("/orders/"), "{first:?}");
     for other in [second, reload] {
@@ -139,11 +140,11 @@ async fn a_form_sent_twice_buys_once_and_one_that_is_not_ours_buys_nothing() {
         );
     }
     // A form token is refused in another session and without one.
-    let stranger = shop.customer().sends_form(1, &page).await;
+    let stranger = shop.customer().checks_out(checkout, &page).await;
     assert_eq!(stranger.status, 403, "{stranger}");
     assert!(stranger.header("content-type").starts_with("text/html"), "{stranger}");
-    let cross = customer.request(Method::POST, "/books/1/buy").header("Sec-Fetch-Site", "cross-site");
-    assert_eq!(customer.send(cross.form(&[("quantity", "1")])).await.status, 403);
+    let cross = customer.request(Method::POST, checkout).header("Sec-Fetch-Site", "cross-site");
+    assert_eq!(customer.send(cross.form(&[("key", "k")])).await.status, 403);
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 9);
 }
 

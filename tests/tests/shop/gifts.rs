@@ -33,9 +33,14 @@ async fn visible_to_owner(owner: &Customer, path: &str) -> [String; 3] {
     responses.map(|answer| answer.has_status(200).text.clone())
 }
 
-/// Buys a gift from a page that was opened before.
+/// Returns the address of the checkout for a book of the list at `path`.
+fn checkout(path: &str, item: &str) -> String {
+    format!("/checkout?list={}&book={item}", path.trim_start_matches("/lists/"))
+}
+
+/// Buys a gift at a checkout that was opened before.
 async fn give_item(giver: &Customer, path: &str, page: &Answer, item: &str) -> Answer {
-    send_form(giver, path, page, &[("do", "give"), ("item", item)]).await
+    giver.checks_out(&checkout(path, item), page).await
 }
 
 /// Marks an item as given from elsewhere.
@@ -56,7 +61,8 @@ async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_n
     let stock = owner.looks_up(4).await.expect("a book").count;
     let givers: Vec<_> =
         (0..10).map(|at| shop.customer_at(if at % 2 == 0 { "frontend" } else { "frontendB" })).collect();
-    let pages = join_all(givers.iter().map(|giver| giver.opens(&to_give))).await;
+    let address = checkout(&to_give, "4");
+    let pages = join_all(givers.iter().map(|giver| giver.opens(&address))).await;
     let press = |(giver, page)| give_item(giver, &to_give, page, "4");
     let answers = join_all(givers.iter().zip(&pages).map(press)).await;
     let given: Vec<usize> = (0..10).filter(|at| answers[*at].status == 303).collect();
@@ -117,7 +123,7 @@ async fn a_book_is_either_bought_or_marked_and_never_given_twice() {
     let (owner, ada, ben) = (shop.customer(), shop.customer(), shop.customer_at("frontendB"));
     let (own, to_give) = new_gift_list(&owner, "4").await;
     let stock = owner.looks_up(4).await.expect("a book").count;
-    let pages = [ada.opens(&to_give).await, ben.opens(&to_give).await];
+    let pages = [ada.opens(&to_give).await, ben.opens(&checkout(&to_give, "4")).await];
     mark_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     let late = give_item(&ben, &to_give, &pages[1], "4").await;
     assert!(late.status == 409 && late.text.contains("Someone is already giving this book"), "{late}");
@@ -131,8 +137,8 @@ async fn a_book_is_either_bought_or_marked_and_never_given_twice() {
     let page = owner.opens(&own).await;
     send_form(&owner, &own, &page, &[("do", "count"), ("item", "4"), ("count", "2")]).await.has_status(303);
     let eve = shop.customer();
-    let page = eve.opens(&to_give).await;
-    assert_has(&page.text, &["1 of 2 taken"]);
+    assert_has(&eve.opens(&to_give).await.text, &["1 of 2 taken"]);
+    let page = eve.opens(&checkout(&to_give, "4")).await;
     mark_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     assert_has(&eve.opens(&to_give).await.text, &["Already taken"]);
     mark_item(&eve, &to_give, &page, "4").await.has_status(409);
@@ -168,10 +174,10 @@ async fn of_two_copies_that_are_wanted_two_can_be_given_and_nothing_else_on_the_
     let page = owner.opens(&own).await;
     send_form(&owner, &own, &page, &[("do", "count"), ("item", "4"), ("count", "2")]).await.has_status(303);
     let (ada, ben, eve) = (shop.customer(), shop.customer(), shop.customer());
-    let pages = [ada.opens(&to_give).await, eve.opens(&to_give).await];
+    let pages = [ada.opens(&checkout(&to_give, "4")).await, eve.opens(&checkout(&to_give, "4")).await];
     give_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
-    let ben_sees = ben.opens(&to_give).await;
-    assert_has(&ben_sees.text, &["1 of 2 taken"]);
+    assert_has(&ben.opens(&to_give).await.text, &["1 of 2 taken"]);
+    let ben_sees = ben.opens(&checkout(&to_give, "4")).await;
     // Repeated requests buy only one copy.
     give_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     give_item(&ben, &to_give, &ben_sees, "4").await.has_status(303);
@@ -181,8 +187,8 @@ async fn of_two_copies_that_are_wanted_two_can_be_given_and_nothing_else_on_the_
     let about = [("do", "about"), ("name", "Birthday"), ("kind", "wish")];
     send_form(&owner, &own, &page, &about).await.has_status(303);
     let page = eve.opens(&own).await;
-    send_form(&eve, &to_give, &page, &[("do", "give"), ("item", "4")]).await.has_status(422);
-    send_form(&eve, &own, &page, &[("do", "give"), ("item", "4")]).await.has_status(422);
+    give_item(&eve, &to_give, &pages[1], "4").await.has_status(422);
+    send_form(&eve, &own, &page, &[("do", "review"), ("item", "4")]).await.has_status(422);
     shop.wait_for_agreement(Duration::from_secs(10)).await;
 }
 
@@ -192,8 +198,8 @@ async fn a_gift_whose_order_was_cancelled_can_be_given_again() {
     let owner = shop.customer();
     let (_, to_give) = new_gift_list(&owner, "4").await;
     let (ada, ben) = (shop.customer(), shop.customer());
-    let page = ada.opens(&to_give).await;
-    let first = give_item(&ada, &to_give, &page, "4").await.has_status(303).header("location").to_owned();
+    let page = ada.opens(&checkout(&to_give, "4")).await;
+    let first = give_item(&ada, &to_give, &page, "4").await.has_status(303).header("location").replace("?found=1", "");
     let order = first.rsplit('/').next().expect("an id");
     let step = format!("/internal/orders/{order}/step");
     let cancel = shop
@@ -201,9 +207,9 @@ async fn a_gift_whose_order_was_cancelled_can_be_given_again() {
         .as_replica(Method::POST, "orderA", &step)
         .json(&serde_json::json!({"to": "cancelled", "by": "", "lines": []}));
     Answer::to(cancel).await.has_status(200);
-    let page = ben.opens(&to_give).await;
-    assert_lacks_wording(&page.text, &["Already taken"]);
-    let second = give_item(&ben, &to_give, &page, "4").await.has_status(303).header("location").to_owned();
+    assert_lacks_wording(&ben.opens(&to_give).await.text, &["Already taken"]);
+    let page = ben.opens(&checkout(&to_give, "4")).await;
+    let second = give_item(&ben, &to_give, &page, "4").await.has_status(303).header("location").replace("?found=1", "");
     assert_ne!(first, second);
     assert_has(&ada.opens(&to_give).await.text, &["Already taken"]);
 }

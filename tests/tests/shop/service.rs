@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tests::desk::sends_from;
 use tests::service::{Service, TASK_TIMEOUT, ada, files_with, orders, until_status};
+use tests::trade::{booking, payment};
 use tests::{Answer, Cluster, assert_has, assert_lacks, wait_until};
 
 /// Sends a form of an order's page, without a session.
@@ -27,16 +28,16 @@ async fn order_with_crashes(service: &Service, victim: &str, delay: Duration, em
     let (bought, ()) = join(orders(&service.shop.customer(), email), crash()).await;
     let (link, desk) =
         (format!("/orders/{}", bought.string("/uuid")), format!("/desk/orders/{}", bought.integer("/number")));
-    let record = format!("{desk}/record");
+    let (record, bookings) = (format!("{desk}/record"), format!("{desk}/bookings"));
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "2"), ("disposal", "shelf"), ("credit", "true")];
     let steps: [(&str, &[(&str, &str)]); 7] = [
         (&format!("{link}/cancel"), &[("item", "2")]),
         (&desk, &[("to", "packed")]),
         (&desk, &[("to", "shipped")]),
-        (&record, &[("what", "paid"), ("cents", "2530")]),
+        (&bookings, &payment("25.30")),
         (&format!("{link}/withdraw"), &[("item", "1")]),
         (&record, &returned),
-        (&record, &[("what", "refunded"), ("cents", "2530")]),
+        (&bookings, &booking("refunded", "1", "25.30", "transfer")),
     ];
     for (path, fields) in steps {
         service.shop.wait_for_agreement(TASK_TIMEOUT).await;
@@ -136,7 +137,7 @@ async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() 
     posts("/account/delete", "password", "correct horse").await.has_status(409);
     service.submits(&desk, &[("to", "packed")]).await;
     service.submits(&desk, &[("to", "shipped")]).await;
-    service.submits(&format!("{desk}/record"), &[("what", "paid"), ("cents", "3600")]).await;
+    service.submits(&format!("{desk}/bookings"), &payment("36.00")).await;
     service.shows(&desk, "Email sent: Order sent").await;
     let export = until_status(200, async || member.get("/account/export").await).await.json();
     assert_eq!((export["email"].as_str(), &export["orders"][0]["customer"]), (Some(EMAIL), &ada(EMAIL)));

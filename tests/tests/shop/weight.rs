@@ -100,7 +100,7 @@ async fn every_page_weighs_what_it_may() {
     let shop = Cluster::builder().all_samples().start().await;
     shop.wait_for_search_index(std::time::Duration::from_mins(1)).await;
     let customer = shop.customer();
-    let order = customer.presses_buy(1).await.has_status(303).header("location").to_owned();
+    let order = customer.presses_buy(1).await.has_status(303).header("location").replace("?found=1", "");
     let put = shop.request(Method::POST, "frontend", "/api/v1/cart/items").json(&serde_json::json!({"item": 2}));
     customer.send(put).await;
     let list = format!("/lists/{}", new_list(&shop, "frontend").await);

@@ -146,7 +146,9 @@ impl RetailShop {
 /// Records the payment of an order, packs and ships it.
 async fn ship(desk: &DeskSession, order: Order) -> Result<(), DeskError> {
     let path = format!("/desk/orders/{}", order.number);
-    desk.submit(&format!("{path}/record"), &[("what", "paid"), ("cents", &order.total_cents.to_string())]).await?;
+    let amount = format!("{}.{:02}", order.total_cents / 100, order.total_cents % 100);
+    let payment = [("what", "paid"), ("before", "0"), ("form", "1"), ("amount", &amount), ("method", "transfer")];
+    desk.submit(&format!("{path}/bookings"), &payment).await?;
     desk.submit(&path, &[("to", "packed")]).await?;
     desk.submit(&path, &[("to", "shipped")]).await
 }

@@ -175,7 +175,7 @@ impl Shop {
     /// Returns a new session at the desk.
     pub(crate) async fn sign_in(&self, http: &reqwest::Client) -> Result<DeskSession, BenchError> {
         let secrets = Secrets::open(&self.data()).during("reading the token of the shop")?;
-        DeskSession::sign_in(http, &self.origin(), "Bench", secrets.token.expose()).await.during("signing in")
+        DeskSession::sign_in(http, &self.origin(), "Bench", secrets.operator.expose()).await.during("signing in")
     }
 
     /// Returns the faults that kill this replica. Its supervisor restarts it.

@@ -78,7 +78,7 @@ impl Service {
         let http = client()?;
         let url = shop.url(Replica::FRONTENDS[0]);
         let desk =
-            DeskSession::sign_in(&http, &url, "chaos", shop.secrets.token.expose()).await.during("signing in")?;
+            DeskSession::sign_in(&http, &url, "chaos", shop.secrets.operator.expose()).await.during("signing in")?;
         let smtp = SmtpSink::start().during("starting a mail server")?;
         let service = Self { http, desk, smtp, orders: Mutex::default() };
         let settings = [
@@ -156,12 +156,10 @@ impl Service {
     async fn pay(&self, url: &str, id: Uuid, number: u64) -> reqwest::Result<bool> {
         let order: Value =
             self.http.get(format!("{url}/api/v1/orders/{id}")).timeout(REQUEST_TIMEOUT).send().await?.json().await?;
-        Ok(self
-            .submit(
-                format!("{url}/desk/orders/{number}/record"),
-                &[("what", "paid"), ("cents", &order["total_cents"].to_string())],
-            )
-            .await)
+        let Some(cents) = order["total_cents"].as_u64() else { return Ok(false) };
+        let amount = format!("{}.{:02}", cents / 100, cents % 100);
+        let form = [("what", "paid"), ("before", "0"), ("form", "1"), ("amount", &amount), ("method", "transfer")];
+        Ok(self.submit(format!("{url}/desk/orders/{number}/bookings"), &form).await)
     }
 
     /// Waits until the tasks of the orders are done, and reads the result.

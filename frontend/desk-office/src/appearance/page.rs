@@ -47,8 +47,7 @@ impl Part {
         match setting {
             Setting::Logo => Some(Self::Logo),
             Setting::Accent => Some(Self::Accent),
-            // Only programs still send the text of the About page here.
-            Setting::Headline | Setting::Introduction | Setting::About => Some(Self::Home),
+            Setting::Headline | Setting::Introduction => Some(Self::Home),
             Setting::Photo => Some(Self::Photo),
             Setting::OnlyLanguage => Some(Self::Languages),
             Setting::PublicStatus => Some(Self::Status),

@@ -8,7 +8,7 @@ use crate::appearance::stored_photo;
 use crate::books::archive::parse_ids;
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Path};
-use desk::access::{AdministratorForm, AdministratorUpload, Desk, SellerForm, needs_administrator};
+use desk::access::{AdministratorUpload, Desk, SellerForm, needs_administrator};
 use desk::page::{Notice, PageResult};
 use desk::upload::Upload;
 use domain::note::Note;
@@ -56,15 +56,6 @@ pub(crate) async fn upload(AdministratorUpload(desk, form): AdministratorUpload,
     let mut submission = Submission { desk: &desk, id, fields, files };
     submission.read_parts(form).await?;
     submission.answer().await
-}
-
-/// `/desk/settings/appearance/picks`, the form with which earlier releases changed the staff picks.
-pub(crate) async fn change_picks(AdministratorForm(desk, sent): AdministratorForm<Fields>) -> PageResult {
-    let button = ["remove", "up", "add"].into_iter().find_map(|name| Some(format!("{name}:{}", sent.get(name)?)));
-    let query = sent.get("q").cloned().unwrap_or_default();
-    let fields = [("do".to_owned(), button.unwrap_or_else(|| "find".into())), ("q".to_owned(), query)].into();
-    let (id, files) = (PageId::picks(), BTreeMap::new());
-    Submission { desk: &desk, id, fields, files }.answer().await
 }
 
 impl Submission<'_> {

@@ -13,7 +13,6 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
             .post(appearance::change),
         page_at("/desk/settings/appearance/logo").read(appearance::show).post(logo::upload),
         page_at("/desk/settings/appearance/photo").read(appearance::show).post(logo::upload),
-        page_at("/desk/settings/appearance/picks").read(appearance::show).post(submission::change_picks),
         page_at("/desk/pages").read(pages::list).post(pages::change),
         page_at("/desk/pages/{id}").body_up_to(submission::FORM_BYTES).read(editor::show).post(submission::save),
         page_at("/desk/pages/{id}/upload").read(editor::show).post(submission::upload),

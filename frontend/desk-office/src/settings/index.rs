@@ -29,8 +29,6 @@ struct IndexPage {
 }
 
 struct IndexRow {
-    /// The anchor, by which links of version 0.6 find it.
-    id: &'static str,
     href: &'static str,
     icon: Option<Icon>,
     title: &'static str,
@@ -48,7 +46,6 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
     let section = |section: SettingsSection, icon| {
         let has_warning = warnings.iter().any(|warning| warning.setting.section() == Some(section));
         IndexRow {
-            id: section.name(),
             href: section.path(),
             icon,
             title: section.wording(texts).title,
@@ -56,20 +53,14 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
             warning: warning(&desk, section).or(has_warning.then_some(words.needs_attention())),
         }
     };
-    let page = |id, href, icon, title, state| IndexRow { id, href, icon, title, state, warning: None };
+    let page = |href, icon, title, state| IndexRow { href, icon, title, state, warning: None };
     let shop = vec![
         section(SettingsSection::Shop, Some(Icon::Shop)),
-        page(
-            "appearance",
-            "/desk/settings/appearance",
-            Some(Icon::Picture),
-            words.appearance_title(),
-            appearance(&settings, texts),
-        ),
+        page("/desk/settings/appearance", Some(Icon::Picture), words.appearance_title(), appearance(&settings, texts)),
         section(SettingsSection::Legal, Some(Icon::Document)),
-        page("staff", "/desk/staff", Some(Icon::Person), texts.desk().staff(), staff_state(&desk)),
+        page("/desk/staff", Some(Icon::Person), texts.desk().staff(), staff_state(&desk)),
         section(SettingsSection::Mail, Some(Icon::Mail)),
-        page("backups", "/desk/settings/backups", Some(Icon::Shield), texts.desk_backups().title(), backups(&desk)),
+        page("/desk/settings/backups", Some(Icon::Shield), texts.desk_backups().title(), backups(&desk)),
     ];
     let square = texts.desk_square();
     let square_state = if desk.shop.square.is_on() { square.on() } else { square.off() };
@@ -80,11 +71,11 @@ pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {
         section(SettingsSection::Tax, Some(Icon::Percent)),
         section(SettingsSection::Suppliers, Some(Icon::Parcel)),
         section(SettingsSection::Books, Some(Icon::Book)),
-        page("square", super::square::PATH, Some(Icon::Receipt), square.title(), square_state.into()),
+        page(super::square::PATH, Some(Icon::Receipt), square.title(), square_state.into()),
     ];
     let token_names = names(texts, tokens::all(&desk.shop).into_iter().map(|token| token.name.to_string()));
     let advanced = [
-        page("tokens", "/desk/tokens", None, words.tokens_title(), token_names),
+        page("/desk/tokens", None, words.tokens_title(), token_names),
         section(SettingsSection::Strangers, None),
         section(SettingsSection::Retention, None),
         section(SettingsSection::FixedPrices, None),

@@ -27,13 +27,6 @@ pub(super) const AMOUNTS_QUESTIONED: &str = "delivery.questioned";
 /// Maximum rows of a table. No text of a setting has room for more.
 const MAX_ROWS: usize = 4_000;
 
-/// The hidden fields with which version 0.6 says that a form had these tick boxes.
-const FORMER_BOXES: [(&str, &[Setting]); 3] = [
-    ("shop.ticks", &[Setting::IsbnLookup, Setting::SellersAddCopies]),
-    ("payment.ticks", &[Setting::Prepayment]),
-    ("orders.ticks", &[Setting::ShopMails, Setting::LapseDays]),
-];
-
 pub(super) type Fields = BTreeMap<String, String>;
 
 /// The button that has sent the form.
@@ -83,8 +76,6 @@ impl Submission {
         let (shop, texts) = (&desk.shop, desk.texts);
         let currency: &str = &shop.currency;
         let section = fields.remove("section");
-        // Pages of version 0.6 send this.
-        fields.remove("joint");
         let mut submission = Self {
             section: SettingsSection::ALL.into_iter().find(|one| Some(one.name()) == section.as_deref()),
             action: read_action(&mut fields),
@@ -292,10 +283,10 @@ pub(super) fn box_name(setting: Setting) -> String {
 }
 
 fn read_ticks(fields: &mut Fields) {
-    let mut boxes: Vec<Setting> =
-        Setting::ALL.into_iter().filter(|setting| fields.remove(&box_name(*setting)).is_some()).collect();
-    boxes.extend(FORMER_BOXES.into_iter().filter(|(name, _)| fields.remove(*name).is_some()).flat_map(|(_, all)| all));
-    for setting in boxes {
+    for setting in Setting::ALL {
+        if fields.remove(&box_name(setting)).is_none() {
+            continue;
+        }
         if setting == Setting::LapseDays {
             read_lapse(fields);
         } else if setting.kind() == Kind::Tick {

@@ -35,7 +35,7 @@ pub(crate) struct BookingForm {
     what: BookingAction,
     /// The number of bookings before this one.
     before: usize,
-    /// The random number of the page, or that of the booking to reverse. Forms of earlier releases have none.
+    /// The random number of the page, or that of the booking to reverse. Not every stored booking has one.
     form: Option<u32>,
     /// The amount that staff have typed.
     #[serde(default)]
@@ -58,7 +58,7 @@ pub(crate) async fn submit(SellerForm(desk, form): SellerForm<BookingForm>, numb
         BookingAction::Refunded => return book(&desk, &order, &form, Direction::Refund).await,
         BookingAction::Reversed => (reverse(&desk, &order, &form).await, Done::Reversed),
         BookingAction::HandedOver => {
-            let step = StaffStep { order: &order, shown_lines: None, shown_copies: form.copies, by: desk.who() };
+            let step = StaffStep { order: &order, shown_copies: form.copies, by: desk.who() };
             let payment = form.booking(desk.texts, Direction::Payment, form.cents)?;
             (
                 desk.shop.orders.hand_over_against(step, payment).await.map_err(Rejection::from),
@@ -73,14 +73,14 @@ impl BookingForm {
     fn booking(&self, texts: Texts, direction: Direction, cents: u64) -> Result<Booking, Problem> {
         let method = self.method.filter(|method| method.is_by_hand(direction));
         let method = method.ok_or_else(|| Problem::missing("method", texts.desk_outcomes().method_missing()))?;
-        Ok(Booking { before: self.before, direction, cents, method: Some(method), form: self.form })
+        let form = self.form.ok_or_else(|| Problem::missing("form", texts.desk_outcomes().incomplete()))?;
+        Ok(Booking { before: self.before, direction, cents, method: Some(method), form: Some(form) })
     }
 }
 
 async fn reverse(desk: &Desk, order: &Order, form: &BookingForm) -> Result<Order, Rejection> {
-    let bookings = order.bookings().into_iter().map(|one| one.booking);
-    let candidates = bookings.filter(|booking| (booking.before, booking.cents) == (form.before, form.cents));
-    let booking = candidates.min_by_key(|booking| booking.form != form.form);
+    let mut bookings = order.bookings().into_iter().map(|one| one.booking);
+    let booking = bookings.find(|one| (one.before, one.cents, one.form) == (form.before, form.cents, form.form));
     let booking = booking.ok_or_else(|| Problem::definite(409, ProblemKind::OrderChanged, ""))?;
     if !booking.is_by_hand() {
         return Err(Rejection::conflict(desk.texts.desk_online().no_reversal()));

@@ -117,7 +117,7 @@ async fn apply_once(
     let load =
         || selection::load_order(&desk.shop, number, move |order| OmissionCause::for_step(order, change.target()));
     let order = load().await?;
-    let step = StaffStep { order: &order, shown_lines: None, shown_copies, by: desk.who() };
+    let step = StaffStep { order: &order, shown_copies, by: desk.who() };
     let result = desk.shop.orders.advance_order(step, change.target()).await;
     if let Err(problem) = result {
         if problem.status == 409 {

@@ -88,7 +88,7 @@ impl Subject {
     }
 
     /// Returns the edited customer. An address that staff have not touched stays as it is, even if a form would refuse it:
-    /// it may come from the API or from an earlier release.
+    /// it may come from the API.
     fn read(&self, texts: Texts, form: &CustomerForm) -> Result<Customer, Vec<Error>> {
         let mut reader = FieldReader::new(texts);
         let current = self.customer.clone();

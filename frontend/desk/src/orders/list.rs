@@ -1,7 +1,6 @@
 //! `/desk/orders`: the lists of orders, with tabs, filters and pages.
 
 pub(crate) mod export;
-mod latest;
 pub(crate) mod pager;
 pub(crate) mod query;
 mod sold_titles;
@@ -15,9 +14,8 @@ use askama::Template;
 use domain::Problem;
 use domain::calendar::Zone;
 use order_rules::tasks::ToDo;
-use pager::{Pager, Sequence};
-use query::{HANDOVERS, ListQuery, PAGE_SIZE, PAYMENTS, PERIODS, handover_value, payment_value};
-use serde::Deserialize;
+use pager::Sequence;
+use query::{HANDOVERS, ListQuery, PAYMENTS, PERIODS, handover_value, payment_value};
 use serve::clock;
 use shop::order_reader::listing::{Counts, HandoverFilter, OrderFilter, PaymentFilter, Tab};
 use table::{OrderTable, read_page};
@@ -69,19 +67,8 @@ struct Filter {
     choices: Vec<Choice>,
 }
 
-/// The field that earlier releases had in place of the search box.
-#[derive(Deserialize)]
-struct NumberQuery {
-    #[serde(default)]
-    number: String,
-}
-
 pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
     let texts = desk.texts;
-    let NumberQuery { number } = desk.query()?;
-    if !number.trim().is_empty() {
-        return search::open(&desk, number.trim()).await;
-    }
     let mut query = ListQuery::parse(texts, desk.request.query_string())?;
     let outcome = Outcome::parse(texts, desk.request.query_string())?;
     if !query.search.is_empty() {
@@ -117,11 +104,6 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
 }
 
 async fn load_table(desk: &Desk, query: &mut ListQuery) -> Result<OrderTable, Problem> {
-    if query.cursor.is_some() {
-        let (part, next) = latest::load(&desk.shop, query, PAGE_SIZE).await?;
-        let table = OrderTable::new(desk, query, &part).await;
-        return Ok(OrderTable { pager: Pager::from_cursor(query, next), ..table });
-    }
     let filter = query.filter(desk.settings().zone(), clock::now_ms());
     let filter = OrderFilter { is_without_counter: filter.is_without_counter || query.hides_counter_sales(), ..filter };
     let part = read_page(query, async |page| desk.shop.order_reader.list(&filter, page).await).await?;
@@ -198,7 +180,7 @@ const fn empty_text(texts: Texts, query: &ListQuery) -> TitledText {
     let words = texts.desk_lists();
     match query.tab {
         _ if query.has_filters() => words.none_match(),
-        Tab::All if query.cursor.is_none() => words.no_orders(),
+        Tab::All => words.no_orders(),
         Tab::ToPack => words.none_to_pack(),
         Tab::ToShip => words.none_to_ship(),
         Tab::ToCollect => words.none_to_collect(),

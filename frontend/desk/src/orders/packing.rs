@@ -18,8 +18,6 @@ use web::page::see_other;
 #[serde(deny_unknown_fields)]
 pub(crate) struct StepForm {
     to: String,
-    /// The number of wanted lines that the page showed.
-    lines: Option<usize>,
     /// The number of wanted copies that the page showed.
     copies: Option<u32>,
     /// The [`payment_doubt`] that the page showed.
@@ -45,7 +43,7 @@ pub(crate) async fn advance_order(SellerForm(desk, form): SellerForm<StepForm>, 
     if to == Fulfilment::Cancelled && form.sure.is_none() {
         return Ok(see_other(&format!("{}/cancel", href(&order))));
     }
-    let step = StaffStep { order: &order, shown_lines: form.lines, shown_copies: form.copies, by: desk.who() };
+    let step = StaffStep { order: &order, shown_copies: form.copies, by: desk.who() };
     let fields = TrackingFields {
         carrier: form.carrier,
         number: form.tracking,

@@ -1,14 +1,12 @@
 //! `/desk/orders/{number}/record`: staff record a return, send mails again, give an online payment up, check conflicts, keep a
 //! collection, or put it back on the shelf.
-//! Programs also mark an order as paid or refunded here; the page uses `bookings.rs` for that.
 
-use super::detail::{show_rejection, show_result};
+use super::detail::show_result;
+use super::load;
 use super::outcome::Done;
-use super::{load, online};
 use crate::access::SellerForm;
 use crate::page::PageResult;
 use actix_web::web::Path;
-use domain::booking::Direction;
 use domain::event::{Disposal, EventKind, Mail, Return};
 use domain::order::Order;
 use domain::{ItemId, Money, Problem, Quantity};
@@ -19,7 +17,6 @@ use serde::Deserialize;
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct EventForm {
     what: String,
-    cents: u64,
     item: Option<ItemId>,
     before: u32,
     quantity: Option<Quantity>,
@@ -45,15 +42,6 @@ impl EventForm {
         })
     }
 
-    /// The direction of the money that the form records.
-    fn direction(&self) -> Option<Direction> {
-        match self.what.as_str() {
-            "paid" => Some(Direction::Payment),
-            "refunded" => Some(Direction::Refund),
-            _ => None,
-        }
-    }
-
     fn mail_to_repeat(&self, order: &Order) -> Option<Mail> {
         order.events.iter().find_map(|event| match event.kind {
             EventKind::Mailed(mail, ..) if event.at_ms == self.mail => Some(mail),
@@ -66,15 +54,9 @@ impl EventForm {
 pub(crate) async fn submit(SellerForm(desk, form): SellerForm<EventForm>, number: Path<String>) -> PageResult {
     let shop = &desk.shop;
     let order = load(shop, &number).await?;
-    if let Some(Err(rejection)) = form.direction().map(|direction| online::check_booking(desk.texts, &order, direction))
-    {
-        return show_rejection(&desk, &number, rejection).await;
-    }
     let (orders, by) = (&shop.orders, desk.who());
     let returned_copies = form.returned_copies(&order, shop.settings.current().return_policy(&order));
     let (result, done) = match (form.what.as_str(), returned_copies, form.mail_to_repeat(&order)) {
-        ("paid", ..) => (orders.mark_paid(&order, form.cents, by).await, Done::Booked),
-        ("refunded", ..) => (orders.mark_refunded(&order, form.cents, by).await, Done::Booked),
         ("returned", Some(copies), _) => match form.store_credit {
             Some(number) => {
                 (Box::pin(orders.record_return_for_credit(&order, copies, number, by)).await, Done::Returned)

@@ -79,22 +79,6 @@ pub(super) async fn show(desk: &Desk, mut query: ListQuery, outcome: Option<Outc
     ok_page(&page)
 }
 
-/// Answers `?number=`: opens the order with this number, or else the only order that the text finds.
-pub(super) async fn open(desk: &Desk, text: &str) -> PageResult {
-    if let Some(number) = parse_number(text) {
-        return Ok(see_other(&format!("/desk/orders/{number}")));
-    }
-    let query = ListQuery { search: text.to_owned(), ..ListQuery::default() };
-    let part = desk.shop.order_reader.search(text, query.part()).await?;
-    let status = match part.orders.as_slice() {
-        [] => StatusCode::NOT_FOUND,
-        [only] => return Ok(see_other(&href(&only.order))),
-        _ => StatusCode::OK,
-    };
-    let books = find_books(desk, text).await;
-    Ok(private_page(status, &SearchPage::new(desk, query, &part, books).await))
-}
-
 impl SearchPage {
     async fn new(desk: &Desk, query: ListQuery, part: &OrderPage, books: Option<BookResults>) -> Self {
         let title = desk.texts.desk_lists().results(&query.search);

@@ -201,7 +201,7 @@ pub(super) fn tax(dialect: Dialect, report: &Report, currency: &str) -> String {
     std::iter::once(dialect.row(["sum_of"].into_iter().chain(AMOUNT_COLUMNS))).chain(rows).collect()
 }
 
-/// The sums of the documents for each ZIP code and rate. Orders abroad and older invoices have rows without a code, so the file
+/// The sums of the documents for each ZIP code and rate. Orders abroad and invoices that name no code have rows without one, so the file
 /// has the same total as the invoices in [`tax`].
 pub(super) async fn zip_codes(shop: &Shop, dialect: Dialect, report: &Report) -> Result<String, Problem> {
     let documents = report.documents.values().filter(|listed| !listed.is_test);

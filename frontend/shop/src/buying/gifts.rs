@@ -58,8 +58,7 @@ pub struct Gift {
 #[derive(Clone, Copy)]
 pub struct Giver<'a> {
     pub buyer: &'a Buyer,
-    /// `None` for an anonymous order.
-    pub recipient: Option<&'a Recipient>,
+    pub recipient: &'a Recipient,
     /// The address by which the purchase is limited; `None` if it has no limit.
     pub from: Option<Address>,
 }
@@ -134,7 +133,7 @@ impl Gift {
         quote: &[QuoteLine],
         seen: &mut Seen,
     ) -> Result<Receipt, GiftError> {
-        let recipient = recipient.map(Recipient::for_gift);
+        let recipient = recipient.for_gift();
         let mut namespaces = namespaces(checkout);
         let current = namespaces.pop().expect("a shop has a namespace");
         let earlier = self
@@ -151,7 +150,7 @@ impl Gift {
             }
             let basket = Basket::single(item, Quantity::ONE);
             let purchase = Purchase { quote: quote.to_vec(), ..Purchase::new(order, giver.clone(), basket) };
-            let receipt = checkout.buy_with_id(purchase, recipient.as_ref(), from, seen).await?.receipt;
+            let receipt = checkout.buy_with_id(purchase, Some(&recipient), from, seen).await?.receipt;
             if !gives(&receipt) {
                 continue;
             }

@@ -21,8 +21,6 @@ const RECENT_ORDERS: u32 = 50;
 #[derive(Clone, Copy)]
 pub struct StaffStep<'a> {
     pub order: &'a Order,
-    /// The [`lines_to_pack`] that the page showed. Forms of earlier versions send only these.
-    pub shown_lines: Option<usize>,
     /// The [`copies_to_pack`] that the page showed.
     pub shown_copies: Option<u32>,
     /// The member of staff.
@@ -30,22 +28,21 @@ pub struct StaffStep<'a> {
 }
 
 impl<'a> StaffStep<'a> {
-    /// A step of a caller that has shown no lines.
+    /// A step of a caller that has shown no copies.
     pub const fn new(order: &'a Order, by: &'a OperatorName) -> Self {
-        Self { order, shown_lines: None, shown_copies: None, by }
+        Self { order, shown_copies: None, by }
     }
 
-    /// If the lines have changed, the parcel may contain a book that the customer no longer wants.
-    fn has_other_lines(self) -> bool {
-        self.shown_lines.is_some_and(|lines| lines != lines_to_pack(self.order))
-            || self.shown_copies.is_some_and(|copies| copies != copies_to_pack(self.order))
+    /// If the copies have changed, the parcel may contain a book that the customer no longer wants.
+    fn has_other_copies(self) -> bool {
+        self.shown_copies.is_some_and(|copies| copies != copies_to_pack(self.order))
     }
 }
 
 impl OrderService {
     /// Brings an order into another state, and returns it.
     pub async fn advance_order(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
-        if step.has_other_lines() {
+        if step.has_other_copies() {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
         self.check_real_money(step.order, to)?;
@@ -95,7 +92,7 @@ impl OrderService {
     /// Marks an order as shipped or collected. The tracking is recorded first, because the step releases the customer's mail.
     pub async fn ship_order(&self, step: StaffStep<'_>, tracking: Option<Tracking>) -> Result<Order, Problem> {
         self.check_real_money(step.order, Fulfilment::Shipped)?;
-        if tracking.is_some() && !step.has_other_lines() {
+        if tracking.is_some() && !step.has_other_copies() {
             self.record_tracking(step.order, tracking, step.by).await?;
         }
         self.advance_order(step, Fulfilment::Shipped).await
@@ -174,7 +171,7 @@ impl OrderService {
         let is_repetition = step.order.has_event(&EventKind::Booked(payment));
         let is_as_shown =
             step.order.fulfilment() == Fulfilment::Packed && payment.cents == step.order.payment_due_cents();
-        if step.has_other_lines() || !(is_repetition || is_as_shown) {
+        if step.has_other_copies() || !(is_repetition || is_as_shown) {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
         self.check_real_money(step.order, Fulfilment::Shipped)?;
@@ -199,11 +196,6 @@ pub fn cents_on_delivery(order: &Order) -> Option<u64> {
 /// Returns the number of copies that the customer still wants. Forms send it back, so that staff notice a change while they pack.
 pub fn copies_to_pack(order: &Order) -> u32 {
     order.lines.iter().map(|line| order.wanted_units(line.item)).sum()
-}
-
-/// Returns the number of lines of which the customer still wants a copy.
-pub fn lines_to_pack(order: &Order) -> usize {
-    order.lines.iter().filter(|line| order.wanted_units(line.item) > 0).count()
 }
 
 /// Returns the day until which the shop keeps an order that is ready for collection; `None` for any other, and for one that

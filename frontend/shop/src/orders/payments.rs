@@ -7,7 +7,6 @@ use domain::gift_card::CardKey;
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind};
 use order_rules::balances::card_return;
-use order_rules::events::payment_amounts;
 use order_rules::online_payment;
 
 impl OrderService {
@@ -32,18 +31,6 @@ impl OrderService {
         self.record_for_staff(&order, EventKind::Reversed(booking), by).await
     }
 
-    /// Records the payment of the whole amount, without a method. A form that is sent twice counts once.
-    pub async fn mark_paid(&self, order: &Order, cents: u64, by: &OperatorName) -> Result<Order, Problem> {
-        if order
-            .valid_bookings(Direction::Payment)
-            .any(|one| one.booking.method.is_none() && one.booking.cents == cents)
-        {
-            return Ok(order.clone());
-        }
-        let cents = payment_amounts(order).into_iter().find(|amount| *amount == cents).ok_or_else(outdated)?;
-        self.record_booking(order, next_booking(order, Direction::Payment, cents), by).await
-    }
-
     /// Records that books came back. Copies for the shelf go on sale again, and credited ones get a credit note.
     /// A gift card is taken back first, and always refunded.
     pub async fn record_return(&self, order: &Order, copies: Return, by: &OperatorName) -> Result<Order, Problem> {
@@ -52,22 +39,6 @@ impl OrderService {
             return self.record_for_staff(&order, EventKind::Returned(card_return()), by).await;
         }
         self.record_for_staff(order, EventKind::Returned(copies), by).await
-    }
-
-    /// Records the refund that is due, without a method. `total_cents` includes the earlier ones, so a form that is sent twice
-    /// counts once.
-    pub async fn mark_refunded(&self, order: &Order, total_cents: u64, by: &OperatorName) -> Result<Order, Problem> {
-        let mut totals = order.valid_bookings(Direction::Refund).scan(0, |total, one| {
-            *total += one.booking.cents;
-            Some(*total)
-        });
-        if totals.any(|total| total == total_cents) {
-            return Ok(order.clone());
-        }
-        if total_cents != order.refunded_cents() + order.refund_due_cents() {
-            return Err(outdated());
-        }
-        self.record_booking(order, next_booking(order, Direction::Refund, order.refund_due_cents()), by).await
     }
 
     pub(super) async fn record_for_staff(
@@ -82,10 +53,6 @@ impl OrderService {
     }
 }
 
-fn next_booking(order: &Order, direction: Direction, cents: u64) -> Booking {
-    Booking { before: order.bookings().len(), direction, cents, method: None, form: None }
-}
-
 fn left_to_provider(direction: Direction) -> Problem {
     let detail = match direction {
         Direction::Payment => {
@@ -94,8 +61,4 @@ fn left_to_provider(direction: Direction) -> Problem {
         Direction::Refund => "This money goes back to the customer's card automatically: nothing was recorded.",
     };
     Problem::definite(409, ProblemKind::StepNotAllowed, detail)
-}
-
-fn outdated() -> Problem {
-    Problem::definite(409, ProblemKind::OrderChanged, "This amount is not due: nothing was recorded.")
 }

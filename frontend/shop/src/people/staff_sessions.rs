@@ -28,6 +28,6 @@ impl StaffSessions {
     /// `readiness` is that of the server.
     pub fn new(secrets: &Secrets, readiness: Readiness, sign_outs: SignOuts) -> Self {
         let watchers = Watchers::new(MAX_WATCHERS, readiness);
-        Self { gate: Gate::new(secrets.operator.expose(), secrets.token.expose()), sign_outs, watchers }
+        Self { gate: Gate::new(secrets.operator.expose()), sign_outs, watchers }
     }
 }

@@ -1,7 +1,4 @@
 //! `/books/{id}`: a book. "Buy now" leads to the checkout.
-//!
-//! `POST /books/{id}/buy` places an anonymous order at once. No button does that, but the route is published, so the page's form
-//! still has the key for it. The same key never creates a second order.
 
 mod relatives;
 
@@ -10,19 +7,17 @@ use super::book_request::RequestForm;
 use super::checkout::{Source, parse_quantity};
 use super::copy_choice::CopyChoice;
 use super::edition::{self, Property};
-use super::form::{Visit, signed_out, verify_form_session};
+use super::form::Visit;
 use super::linked_data::linked_data;
 use super::live::Offer;
 use super::obstacles::{Obstacles, recent_orders};
-use super::price::NewPrice;
 use super::price_note::PriceNote;
-use crate::anonymous::check_anonymous_form;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::sale::{Basket, Line, Refused};
-use domain::{IdempotencyKey, ItemId, ItemState, Problem, Quantity};
+use domain::sale::Line;
+use domain::{ItemState, Quantity};
 use own_pages::{Page, Pick};
 use relatives::{Byline, FormatTab, Row, SeriesLine};
 use serde::Deserialize;
@@ -30,12 +25,10 @@ use serve::input::Form;
 use session::Session;
 use shop::Shop;
 use shop::books::browse::{Book, Found, Relatives, Title};
-use shop::buying::checkout::{KeyedPurchase, PurchaseError};
 use shop::mails::BookRequest;
 use std::sync::Arc;
 use text::{Fact, StockWords, Texts};
-use uuid::Uuid;
-use web::failure::{PageRefusal, PageResult, Retry, RetrySafety, of_purchase};
+use web::failure::{PageRefusal, PageResult};
 use web::page::{Frame, cover_href, no_store, page, parse_book_id, see_other};
 use web::static_files::BOOK_SCRIPT_HREF;
 use web::visitor;
@@ -91,44 +84,15 @@ struct BookPage<'a> {
     /// The address of the form "Ask us to find it", if the shop has one.
     request_href: Option<String>,
     obstacles: Obstacles,
-    key: String,
     token: String,
-    /// Why the last attempt bought nothing.
-    notice: Option<Notice>,
-    new_price: Option<NewPrice>,
-    /// Number of copies in that attempt.
-    quantity: u32,
     /// Whether the page may be out of date, because no catalog answers.
     stale: bool,
 }
 
-/// The id of the purchase form.
-pub(super) const FORM: &str = "buy";
-
-/// A message above the book, with an optional link.
-#[derive(Clone, Debug)]
-struct Notice {
-    text: String,
-    href: Option<String>,
-}
-
-/// The fields of the purchase form. `price` is the price of one copy, in cents, that the customer has seen.
+/// The purchase form. Its token is for the button "Add to basket".
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(super) struct PurchaseForm {
-    token: Option<String>,
-    key: Option<String>,
     quantity: Option<String>,
-    price: Option<u64>,
-}
-
-/// An attempt that bought nothing, and the reason.
-struct Attempt {
-    quantity: Quantity,
-    notice: Option<Notice>,
-    new_price: Option<NewPrice>,
-    /// The key for another attempt; `None` if this one is over.
-    key: Option<IdempotencyKey>,
 }
 
 /// Shows a book. Starts a session, because the purchase form belongs to one.
@@ -137,7 +101,7 @@ pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpReques
     let visit = Visit::begin(&shop, &request);
     let found = shop.books.browse.offered_book(id, &visit.session.seen).await?;
     let extras = extras(&shop, &found, &visit.session, &request).await;
-    let answer = render(&shop, &request, StatusCode::OK, &found, &visit.session, extras, Attempt::NONE);
+    let answer = render(&shop, &request, &found, &visit.session, extras);
     Ok(visit.answered(&shop, &request, answer))
 }
 
@@ -150,131 +114,9 @@ pub(super) async fn back(id: Path<String>) -> PageResult {
 /// button does, and its token must not get into an address.
 pub(super) async fn buy_now(id: Path<String>, Form(form): Form<PurchaseForm>) -> PageResult {
     let item = parse_book_id(&id)?;
-    let line =
-        line(item, &form).map_err(|problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}")))?;
-    Ok(see_other(&Source::Book(line).href()))
-}
-
-/// Buys the book and redirects to the order, so that a reload buys nothing.
-pub(super) async fn buy(
-    shop: Data<Shop>,
-    id: Path<String>,
-    form: Form<PurchaseForm>,
-    request: HttpRequest,
-) -> PageResult {
-    let item = parse_book_id(&id)?;
-    let Form(order) = form;
-    let mut session = verify_form_session(&shop, &request, order.token.as_deref(), &format!("/books/{item}"))?;
-    if !shop.people.accounts.session_is_valid_or_unknown(session.member()).await {
-        return Ok(signed_out(&shop, &request, session, &format!("/books/{item}")));
-    }
-    check_anonymous_form(&shop, &request, &format!("/books/{item}")).await?;
-    let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}"));
-    let line = line(item, &order).map_err(back)?;
-    let quote = shop.buying.checkout.quote_at(line, order.price, &session.seen).await;
-    let from = visitor::limited_buyer(&request).await;
-    let purchase = KeyedPurchase { quote, from, ..purchase(line, &order, &session).map_err(back)? };
-    let outcome = match NewPrice::if_changed(&shop, &request, item, order.price, FORM).await {
-        None => shop.buying.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
-        Some(new_price) => match shop.buying.checkout.has_order(&purchase).await {
-            Ok(false) => {
-                // Keeps the key: after a double click, the other request may succeed in a moment.
-                let (new_price, key) = (Some(new_price), Some(purchase.key));
-                let attempt = Attempt { new_price, key, quantity: line.quantity, notice: None };
-                return show_again(&shop, &request, StatusCode::CONFLICT, item, &session, attempt).await;
-            }
-            // Buying again returns the existing order, whatever the book costs now.
-            Ok(true) => shop.buying.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
-            Err(error) => Err(error),
-        },
-    };
-    let answer = match outcome {
-        Ok(receipt) => see_other(&receipt.order.page_path()),
-        Err(error) => refused(&shop, &request, (line, order.price), &purchase.key, &session, error).await?,
-    };
-    Ok(visitor::with_session(&shop, &request, &session, answer))
-}
-
-fn line(item: ItemId, order: &PurchaseForm) -> Result<Line, Problem> {
-    Ok(Line { item, quantity: parse_quantity(order.quantity.as_deref())? })
-}
-
-fn purchase(line: Line, order: &PurchaseForm, session: &Session) -> Result<KeyedPurchase, Problem> {
-    let key: Result<IdempotencyKey, _> = order.key.as_deref().unwrap_or_default().parse();
-    Ok(KeyedPurchase {
-        basket: Basket::single(line.item, line.quantity),
-        buyer: session.buyer(),
-        key: key.map_err(|_| {
-            Problem::missing("key", "The form's key is missing. Reopen the book's page and choose Buy now.")
-        })?,
-        recipient: None,
-        quote: Vec::new(),
-        from: None,
-    })
-}
-
-/// Returns the page after a purchase that failed: the book with the reason, or an error page that retries with the same key.
-async fn refused(
-    shop: &Shop,
-    request: &HttpRequest,
-    (line, price): (Line, Option<u64>),
-    key: &IdempotencyKey,
-    session: &Session,
-    error: PurchaseError,
-) -> PageResult {
-    let (texts, item) = (visitor::texts(request), line.item);
-    let problem = of_purchase(&error);
-    let refused = match &error {
-        PurchaseError::Refused(refused) => Some(refused),
-        PurchaseError::Unreachable(_) | PurchaseError::Uncertain(_) | PurchaseError::OverLimit(_) => None,
-    };
-    let (status, notice) = match refused {
-        Some(Refused::Short { lines }) => match lines.first().and_then(|line| line.left) {
-            None => {
-                shop.books.browse.refill(item).await;
-                return Err(shop.books.browse.offered_book(item, &session.seen).await.err().unwrap_or(problem).into());
-            }
-            Some(0) => (StatusCode::CONFLICT, Notice::new(texts.book().just_sold_out())),
-            Some(left) => (StatusCode::CONFLICT, Notice::new(texts.book().not_enough_copies(left))),
-        },
-        Some(Refused::OtherBasket { order }) => {
-            let text = texts.book().already_bought();
-            (StatusCode::UNPROCESSABLE_ENTITY, Notice { text: text.into(), href: Some(format!("/orders/{order}")) })
-        }
-        Some(
-            Refused::HeldElsewhere { .. }
-            | Refused::NeedsPatience { .. }
-            | Refused::NotNow { .. }
-            | Refused::Unsure { .. },
-        )
-        | None => {
-            let mut fields = vec![
-                ("token", shop.people.signer.form_token(session)),
-                ("key", key.to_string()),
-                ("quantity", line.quantity.units().to_string()),
-            ];
-            fields.extend(price.map(|cents| ("price", cents.to_string())));
-            let retry = Retry { action: format!("/books/{item}/buy"), fields, hint: RetrySafety::BuysOnce };
-            return Err(PageRefusal::from(problem).with_retry(retry).with_way_back(format!("/books/{item}")));
-        }
-    };
-    shop.books.browse.refill(item).await;
-    let attempt = Attempt { notice: Some(notice), ..Attempt::NONE };
-    show_again(shop, request, status, item, session, attempt).await
-}
-
-/// Shows the book again after an attempt that bought nothing.
-async fn show_again(
-    shop: &Shop,
-    request: &HttpRequest,
-    status: StatusCode,
-    item: ItemId,
-    session: &Session,
-    attempt: Attempt,
-) -> PageResult {
-    let found = shop.books.browse.offered_book(item, &session.seen).await?;
-    let extras = extras(shop, &found, session, request).await;
-    Ok(render(shop, request, status, &found, session, extras, attempt))
+    let quantity = parse_quantity(form.quantity.as_deref())
+        .map_err(|problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}")))?;
+    Ok(see_other(&Source::Book(Line { item, quantity }).href()))
 }
 
 /// Content of the page that is not in the book's state.
@@ -320,25 +162,12 @@ pub(super) async fn stock_of(shop: &Shop, state: &ItemState) -> StockWords {
     shop.books.sourcing.awaited_line(state).map_or(StockWords::SoldOut, |line| StockWords::Orderable(line.expectation))
 }
 
-impl Attempt {
-    /// No attempt yet.
-    const NONE: Self = Self { quantity: Quantity::ONE, notice: None, new_price: None, key: None };
-}
-
-impl Notice {
-    fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), href: None }
-    }
-}
-
 fn render(
     shop: &Shop,
     request: &HttpRequest,
-    status: StatusCode,
     found: &Found<Arc<Book>>,
     session: &Session,
     extras: PageExtras,
-    attempt: Attempt,
 ) -> HttpResponse {
     let texts = visitor::texts(request);
     let PageExtras { manufacturer, title, relatives, stock, obstacles, origin } = extras;
@@ -347,7 +176,6 @@ fn render(
         .lead()
         .filter(|_| !title.is_lead())
         .map(|lead| format!("{}/books/{}", origin.as_deref().unwrap_or_default(), lead.id));
-    let Attempt { quantity, notice, new_price, key } = attempt;
     let origin = origin.as_deref();
     let state = title.book.state();
     let is_unlimited = shop.books.sourcing.awaited_line(state).is_some() && !state.stock_only.value;
@@ -357,10 +185,9 @@ fn render(
     let can_be_requested =
         stock == StockWords::SoldOut && !state.stock_only.value && BookRequest::is_offered(&shop.settings.current());
     let answer = page(
-        status,
+        StatusCode::OK,
         &BookPage {
-            frame: Frame::titled(request, NewPrice::titled(new_price.as_ref(), request, &state.full_title()))
-                .with_session(shop, session),
+            frame: Frame::titled(request, state.full_title()).with_session(shop, session),
             item: state.id.to_string(),
             is_book: state.is_book(),
             had_copies: state.is_recommendable(),
@@ -382,7 +209,7 @@ fn render(
             cover: cover_href(&title.book),
             choices,
             canonical,
-            offer: Offer::from_state(shop, texts, state, stock, FORM),
+            offer: Offer::from_state(shop, texts, state, stock),
             price_note: PriceNote::new(shop, texts, &[state.tax_class()]),
             events: format!("/books/{}/events", state.id),
             script: &BOOK_SCRIPT_HREF,
@@ -393,11 +220,7 @@ fn render(
             buy: format!("/books/{}/checkout", state.id),
             request_href: can_be_requested.then(|| RequestForm::for_book(texts, state).href()),
             obstacles,
-            key: key.map_or_else(|| Uuid::new_v4().to_string(), |key| key.to_string()),
             token: shop.people.signer.form_token(session),
-            notice,
-            new_price,
-            quantity: quantity.units(),
             stale: found.stale,
         },
     );

@@ -105,8 +105,7 @@ struct Done {
     emptied: Option<String>,
 }
 
-/// The fields of the forms. `was` is the former number of copies in a line. The form on a book's page also sends `key` and
-/// `price`, which only a purchase uses.
+/// The fields of the forms. `was` is the former number of copies in a line.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Change {
@@ -114,12 +113,6 @@ pub(super) struct Change {
     item: Option<String>,
     quantity: Option<String>,
     was: Option<String>,
-    /// The page to return to, for forms on the checkout page.
-    next: Option<String>,
-    #[serde(rename = "key")]
-    _key: Option<String>,
-    #[serde(rename = "price")]
-    _price: Option<String>,
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
@@ -261,7 +254,7 @@ pub(super) async fn set(
     let retry = Retry { action: format!("/cart/items/{item}"), fields, hint: RetrySafety::NothingChanged };
     let was = form.was.as_deref().and_then(|was| was.parse::<Quantity>().ok()).filter(|was| *was != quantity);
     let undo = was.map(|was| format!("/cart?changed={item}&copies={}", was.units()));
-    let to = undo.as_deref().filter(|_| next(&form) == "/cart").unwrap_or(next(&form));
+    let to = undo.as_deref().unwrap_or("/cart");
     changed(&shop, &request, session, item, cart, to, retry).await
 }
 
@@ -278,14 +271,7 @@ pub(super) async fn remove(
     let fields = vec![("token", shop.people.signer.form_token(&session)), ("was", was.units().to_string())];
     let retry = Retry { action: format!("/cart/items/{item}/remove"), fields, hint: RetrySafety::NothingChanged };
     let undo = format!("/cart?removed={item}&copies={}", was.units());
-    let to = if next(&form) == "/cart" { &undo } else { next(&form) };
-    changed(&shop, &request, session, item, cart, to, retry).await
-}
-
-/// Returns the page after a form: the cart, or the checkout if the form was there. The checkout then moves the focus to the new
-/// total, because the pressed button is gone.
-fn next(given: &Change) -> &str {
-    if given.next.as_deref() == Some("/checkout") { "/checkout?mended" } else { "/cart" }
+    changed(&shop, &request, session, item, cart, &undo, retry).await
 }
 
 /// Returns the response to a change of the line of `item`.

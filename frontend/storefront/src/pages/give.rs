@@ -1,5 +1,5 @@
 //! The forms on the read-only page of a gift list: buying a gift, and marking one that the visitor has from elsewhere. The page
-//! also shows what others give. A gift is bought at the checkout; the published action `give` buys one without a customer.
+//! also shows what others give. A gift is bought at the checkout.
 //!
 //! The owner's page, which can change the list, shows none of this.
 
@@ -7,19 +7,16 @@ use super::checkout::{GiftSource, Source};
 use super::form::{admitted_to_list, signed_out};
 use super::list::{ListEditForm, Notice, in_words, shown};
 use super::live::Offer;
-use super::price::NewPrice;
-use crate::anonymous::check_anonymous_form;
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
-use domain::sale::Line;
 use domain::supply::Supply;
-use domain::{ItemId, Problem, ProblemKind, Quantity};
+use domain::{ItemId, Problem, ProblemKind};
 use futures::future::join_all;
 use lists::edit::{Item, Kind};
-use lists::{Link, ListError, Sheet, SheetLine};
+use lists::{Link, Sheet, SheetLine};
 use session::Session;
 use shop::Shop;
-use shop::buying::gifts::{Gift, GiftError, Giver, Marked};
+use shop::buying::gifts::{Gift, GiftError, Marked};
 use text::{StockWords, Texts};
 use uuid::Uuid;
 use web::failure::{PageRefusal, PageResult, wrong};
@@ -34,8 +31,6 @@ const MAX_ASKED: usize = 60;
 pub(super) enum FormAction {
     /// Leads to the checkout with a gift.
     Review,
-    /// Buys a gift at once, in an anonymous order.
-    Buy,
     /// Marks a gift that the visitor has from elsewhere.
     Mark,
     /// Removes that mark.
@@ -47,7 +42,6 @@ impl FormAction {
     pub(super) fn named(name: &str) -> Option<Self> {
         match name {
             "review" => Some(Self::Review),
-            "give" => Some(Self::Buy),
             "mark" => Some(Self::Mark),
             "take-back" => Some(Self::TakeBack),
             _ => None,
@@ -109,13 +103,7 @@ async fn offer(shop: &Shop, texts: Texts, book: ItemId, session: &Session) -> Op
         texts,
         state,
         StockWords::from_book(state, Supply::Unknown, shop.settings.current().today()),
-        form_of(book),
     ))
-}
-
-/// Returns the id of the form that buys a book of the list.
-fn form_of(book: ItemId) -> String {
-    format!("give-{book}")
 }
 
 fn gift_of(list: Uuid, line: &SheetLine) -> Gift {
@@ -194,7 +182,7 @@ pub(super) async fn instead_of_checkout(
     refusal.show(shop, request, source.list, session).await.map(Some)
 }
 
-/// Handles a form of the page. Redirects to the order of a gift that was bought, and otherwise to the list.
+/// Handles a form of the page. Redirects to the checkout for a gift to buy, and otherwise to the list.
 pub(super) async fn give(
     shop: &Shop,
     list: Uuid,
@@ -202,16 +190,13 @@ pub(super) async fn give(
     (action, form): (FormAction, &ListEditForm),
     request: &HttpRequest,
 ) -> PageResult {
-    let mut session = admitted_to_list(shop, request, form.token.as_deref(), address)?;
+    let session = admitted_to_list(shop, request, form.token.as_deref(), address)?;
     if !shop.people.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(shop, request, session, &format!("/lists/{address}")));
     }
-    if matches!(action, FormAction::Buy) {
-        check_anonymous_form(shop, request, &format!("/lists/{address}")).await?;
-    }
     let sheet = Sheet::from_map(&shop.buying.lists.state(list).await.map_err(Problem::from)?);
     let done = match gift(visitor::texts(request), list, &sheet, form.item.as_deref()) {
-        Ok(gift) => perform(shop, request, action, &gift, form.price, &mut session).await,
+        Ok(gift) => perform(shop, request, action, &gift, &session).await,
         Err(error) => Err(GiftRefusal::unprocessable(error)),
     };
     let answer = match done {
@@ -237,14 +222,10 @@ async fn perform(
     request: &HttpRequest,
     action: FormAction,
     gift: &Gift,
-    price: Option<u64>,
-    session: &mut Session,
+    session: &Session,
 ) -> Result<Option<HttpResponse>, GiftRefusal> {
     let (texts, buyer) = (visitor::texts(request), session.buyer());
     let done = match action {
-        FormAction::Buy => {
-            return buy_gift(shop, request, gift, price, session).await.map(|order| Some(see_other(&order)));
-        }
         FormAction::Review => {
             let item = gift.book().ok_or(GiftRefusal::unprocessable(texts.gifts().not_a_book()))?;
             let source = GiftSource { list: gift.list, link: shop.buying.lists.links.to_read(gift.list), item };
@@ -254,28 +235,4 @@ async fn perform(
         FormAction::TakeBack => shop.buying.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
     };
     done.map(|()| None).map_err(|error| GiftRefusal::from_error(texts, error, texts.gifts().given_by_other()))
-}
-
-async fn buy_gift(
-    shop: &Shop,
-    request: &HttpRequest,
-    gift: &Gift,
-    price: Option<u64>,
-    session: &mut Session,
-) -> Result<String, GiftRefusal> {
-    let (texts, buyer) = (visitor::texts(request), session.buyer());
-    let no = |error: GiftError| GiftRefusal::from_error(texts, error, texts.gifts().all_given());
-    let book = gift.book().ok_or(GiftRefusal::unprocessable(texts.gifts().not_a_book()))?;
-    let quote = shop.buying.checkout.quote_at(Line { item: book, quantity: Quantity::ONE }, price, &session.seen).await;
-    if let Some(new_price) = NewPrice::if_changed(shop, request, book, price, form_of(book)).await {
-        // A repeated purchase returns the existing order, whatever the book costs now.
-        let order = gift.order_of(&shop.buying.checkout, &buyer).await.map_err(|error| no(error.into()))?;
-        if order.is_none() {
-            return Err(GiftRefusal::WithMessage(StatusCode::CONFLICT, Notice::NewPrice(new_price)));
-        }
-    }
-    let marked = shop.buying.marks.load(gift.list).await.map_err(|error| no(ListError::from(error).into()))?;
-    let giver = Giver { buyer: &buyer, recipient: None, from: visitor::limited_buyer(request).await };
-    let receipt = gift.give(&shop.buying.checkout, &marked, giver, &quote, &mut session.seen).await.map_err(no)?;
-    Ok(receipt.order.page_path())
 }

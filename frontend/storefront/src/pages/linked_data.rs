@@ -33,7 +33,7 @@ pub(super) fn linked_data(
         ("alternativeHeadline", text(state.own_subtitle())),
         ("isPartOf", text(&state.series.value).map(|name| json!({"@type": "BookSeries", "name": name}))),
         ("position", text(&state.volume.value)),
-        // Programs that were written for a single offer expect no list.
+        // JSON-LD writes a single value without a list.
         ("offers", if offers.len() == 1 { offers.pop() } else { Some(json!(offers)) }),
         ("author", people(Role::Author).filter(|_| state.is_book())),
         ("translator", people(Role::Translator)),

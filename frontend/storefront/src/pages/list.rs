@@ -8,7 +8,6 @@ use super::card::Card;
 use super::code::Code;
 use super::form::{Visit, admitted_to_list};
 use super::give::{self, FormAction, GiftProgress};
-use super::price::NewPrice;
 use crate::own_lists;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -66,8 +65,6 @@ struct ListPage {
     notice: Option<&'static str>,
     /// The content of a new line that was rejected.
     typed: Typed,
-    /// A changed price, which stopped a purchase.
-    new_price: Option<NewPrice>,
     /// The texts of the script as JSON, for a script element.
     words: String,
     script: &'static str,
@@ -105,8 +102,6 @@ pub(super) struct ListEditForm {
     by: Option<String>,
     name: Option<String>,
     kind: Option<String>,
-    /// The price of a gift that the visitor has seen, in cents.
-    pub(super) price: Option<u64>,
 }
 
 /// The content of the form for a new line.
@@ -121,8 +116,6 @@ pub(super) enum Notice {
     Words(&'static str),
     /// A message about a new line, with the typed content to edit.
     NoLine(&'static str, Typed),
-    /// The price has changed since the page was opened.
-    NewPrice(NewPrice),
 }
 
 impl From<&'static str> for Notice {
@@ -303,15 +296,13 @@ pub(super) async fn shown(
         let gifts = give::given(shop, texts, link.list(), &sheet, session).await;
         rows.iter_mut().zip(gifts).for_each(|(row, given)| row.given = given);
     }
-    let (notice, typed, new_price) = match notice {
-        Some(Notice::Words(words)) => (Some(words), Typed::default(), None),
-        Some(Notice::NoLine(words, typed)) => (Some(words), typed, None),
-        Some(Notice::NewPrice(price)) => (None, Typed::default(), Some(price)),
-        None => (None, Typed::default(), None),
+    let (notice, typed) = match notice {
+        Some(Notice::Words(words)) => (Some(words), Typed::default()),
+        Some(Notice::NoLine(words, typed)) => (Some(words), typed),
+        None => (None, Typed::default()),
     };
     let page_ = ListPage::from_sheet(request, &sheet, rows);
-    let title = NewPrice::titled(new_price.as_ref(), request, &page_.name);
-    let page_ = ListPage { frame: Frame::titled(request, title).unlisted().with_session(shop, session), ..page_ };
+    let page_ = ListPage { frame: page_.frame.with_session(shop, session), ..page_ };
     let page_ = match link {
         Link::Read(id) => ListPage {
             read_only: true,
@@ -319,7 +310,6 @@ pub(super) async fn shown(
             action: format!("/lists/{}", shop.buying.lists.links.to_read(id)),
             token: shop.people.signer.form_token(session),
             notice,
-            new_price,
             ..page_
         },
         Link::Write(id) => {
@@ -388,7 +378,6 @@ impl ListPage {
             token: String::new(),
             notice: None,
             typed: Typed::default(),
-            new_price: None,
             words: texts.scripts().to_json(),
             script: &LIST_SCRIPT_HREF,
             imported: &IMPORTED_HREFS,

@@ -3,7 +3,7 @@
 //! The offer comes from the cache, to which the catalogs push every change at once. All open pages of a book together cause
 //! about one request per second to a catalog, because pushes do not make a cached book fresher.
 
-use super::book::{FORM, stock_of};
+use super::book::stock_of;
 use super::price_tag::{PriceTag, sale_note};
 use actix_web::HttpRequest;
 use actix_web::web::{Data, Path};
@@ -27,19 +27,11 @@ pub(super) struct Offer {
     words: String,
     /// `In stock for collection`; empty unless the shop has a copy.
     handover: &'static str,
-    /// The id of the form that buys the book. The form sends this price.
-    form: String,
 }
 
 impl Offer {
-    /// Returns the offer for a book with this state and stock. `form` is the id of the form that buys it.
-    pub(super) fn from_state(
-        shop: &Shop,
-        texts: Texts,
-        state: &ItemState,
-        stock: StockWords,
-        form: impl Into<String>,
-    ) -> Self {
+    /// Returns the offer for a book with this state and stock.
+    pub(super) fn from_state(shop: &Shop, texts: Texts, state: &ItemState, stock: StockWords) -> Self {
         let now_ms = serve::clock::now_ms();
         let price = PriceTag::new(shop, texts, state, now_ms);
         let words = match stock {
@@ -54,7 +46,7 @@ impl Offer {
         } else {
             texts.book().for_collection_or_delivery()
         };
-        Self { price, sale_note: sale_note(shop, texts, state, now_ms), stock, words, handover, form: form.into() }
+        Self { price, sale_note: sale_note(shop, texts, state, now_ms), stock, words, handover }
     }
 
     /// Whether the book can be bought.
@@ -75,7 +67,7 @@ pub(super) async fn events(shop: Data<Shop>, id: Path<String>, request: HttpRequ
         // A catalog may answer again in a moment.
         let Ok(found) = shop.books.browse.book(id, &seen).await else { return LiveUpdate::Nothing };
         let state = found.value.state();
-        let offer = Offer::from_state(&shop, texts, state, stock_of(&shop, state).await, FORM);
+        let offer = Offer::from_state(&shop, texts, state, stock_of(&shop, state).await);
         if last.as_ref() == Some(&offer) {
             return LiveUpdate::Nothing;
         }

@@ -9,7 +9,6 @@ use text::Texts;
 #[derive(Clone, Debug, PartialEq, Eq, Template)]
 #[template(path = "parts/price_tag.html")]
 pub(super) struct PriceTag {
-    pub(super) cents: u32,
     pub(super) price: String,
     earlier: Option<EarlierPrice>,
 }
@@ -27,7 +26,7 @@ impl PriceTag {
         let cents = book.price_at(now_ms).cents();
         let earlier = book.struck_price(now_ms);
         let earlier = earlier.map(|price| EarlierPrice { price: money(price.cents()), label: texts.discounts().was() });
-        Self { cents, price: money(cents), earlier }
+        Self { price: money(cents), earlier }
     }
 }
 

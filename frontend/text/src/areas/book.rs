@@ -13,7 +13,6 @@ texts! {
         for_collection_or_delivery: en "In stock for collection or delivery", de "Vorrätig – Abholung oder Versand";
         held_elsewhere: en "To be confirmed", de "Noch nicht bestätigt";
 
-        see_order: en "View that order", de "Zu dieser Bestellung";
         stale:
             en "We can’t check the latest price and stock right now, so they may be slightly out of date.",
             de "Wir können Preis und Bestand gerade nicht abrufen. Die Angaben sind daher möglicherweise nicht ganz aktuell.";
@@ -47,15 +46,6 @@ texts! {
         language: en "Language", de "Sprache";
         isbn: en "ISBN", de "ISBN";
         title_by_authors(title, authors): en "{title}, by {authors}", de "{title}, von {authors}";
-        just_sold_out:
-            en "Sorry, the last copy has just been sold. You haven’t been charged.",
-            de "Das letzte Exemplar wurde leider gerade verkauft. Ihnen wurde nichts berechnet.";
-        not_enough_copies(left):
-            en "We only have {left} left. Please choose fewer copies and try again.",
-            de "Wir haben nur noch {left} vorrätig. Bitte verringern Sie die Anzahl und versuchen Sie es noch einmal.";
-        already_bought:
-            en "You’ve already bought this book here. If you’d like more copies, choose “Buy now” again.",
-            de "Sie haben dieses Buch hier bereits gekauft. Wenn Sie weitere Exemplare möchten, wählen Sie noch einmal „Jetzt kaufen“.";
 
         hardback: en "Hardback", de "Gebunden";
         paperback: en "Paperback", de "Taschenbuch";

@@ -141,8 +141,5 @@ texts! {
         vat_number: en "VAT number", de "USt-IdNr.";
         field_missing(field): en "Please fill in “{field}”.", de "Bitte füllen Sie das Feld „{field}“ aus.";
         no_delivery: en "Sorry, we don’t deliver to this country.", de "In dieses Land liefern wir leider nicht.";
-        delivery_price_changed:
-            en "The delivery charge has changed, so we haven’t placed your order. Please check the new total.",
-            de "Die Versandkosten haben sich geändert, deshalb wurde nichts bestellt. Bitte prüfen Sie die neue Summe.";
     }
 }

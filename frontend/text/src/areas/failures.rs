@@ -40,15 +40,6 @@ texts! {
         order_limit_rule(copies):
             en "We take up to {copies} unpaid copies a day from one person or network.",
             de "Von einer Person oder aus einem Netzwerk nehmen wir pro Tag bis zu {copies} unbezahlte Exemplare an.";
-        needs_customer:
-            en (
-                "Please order at the checkout",
-                "We need your name and email address to take an order, so nothing has been ordered yet. Please go back and order through the checkout.",
-            ),
-            de (
-                "Bitte bestellen Sie an der Kasse",
-                "Für eine Bestellung brauchen wir Ihren Namen und Ihre E-Mail-Adresse. Es wurde noch nichts bestellt. Bitte gehen Sie zurück und bestellen Sie über die Kasse.",
-            );
         no_carts:
             en (
                 "Not available in this shop",

@@ -86,8 +86,6 @@ translation! {
         destination: "Ship to";
         vat_number: "Tax exemption number";
         no_delivery: "Sorry, we don’t ship to this country.";
-        delivery_price_changed:
-            "The shipping charge has changed, so we haven’t placed your order. Please check the new total.";
     }
     corrections {
         went_elsewhere: "To the order’s shipping address";
@@ -654,10 +652,6 @@ translation! {
         tick_off: "Check off on the checklist";
     }
     failures {
-        needs_customer: (
-            "Please order through checkout",
-            "We need your name and email address to take an order, so nothing has been ordered yet. Please go back and order through checkout.",
-        );
         no_carts: (
             "Not available in this shop",
             "Our shop doesn’t have carts, lists or accounts. You can buy books one at a time by choosing “Buy now” on a book’s page.",

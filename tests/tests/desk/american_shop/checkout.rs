@@ -10,7 +10,7 @@ use tests::service::{Service, until_status};
 use tests::trade::PlacedOrder;
 use tests::{Answer, Customer, assert_has, assert_lacks, plain_text};
 
-pub(super) const TO_PORTLAND: [(&str, &str); 10] = [
+pub(super) const TO_PORTLAND: [(&str, &str); 9] = [
     ("name", "Ann Lee"),
     ("email", BUYER),
     ("handover", "delivery"),
@@ -20,7 +20,6 @@ pub(super) const TO_PORTLAND: [(&str, &str); 10] = [
     ("region", "OR"),
     ("postal_code", "97201"),
     ("payment", "invoice"),
-    ("asks_gift", "yes"),
 ];
 
 /// Puts an article into the cart, and returns the checkout for the address in Portland.

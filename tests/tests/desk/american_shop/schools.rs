@@ -7,7 +7,7 @@ use std::time::Duration;
 use tests::counter::{Clerk, list_of};
 use tests::online::PayingShop;
 use tests::service::Service;
-use tests::trade::PlacedOrder;
+use tests::trade::{PlacedOrder, booking};
 use tests::{Answer, assert_has, plain_text};
 
 /// Orders a book by Priority for a tax-exempt school, at $30.
@@ -50,7 +50,7 @@ async fn a_school_pays_an_invoice_without_tax_by_cheque() {
     let invoice = order.pack_and_read_invoice(&service).await;
     let recipient = "Lakeside School Ann Lee 1 Elm St Milwaukee WI 53202 Purchase order PO-4711";
     assert_has(&invoice, &[recipient, "CES 008-1", "$30.00"]);
-    let cheque = [("what", "paid"), ("before", "0"), ("amount", "30"), ("method", "cheque")];
+    let cheque = booking("paid", "0", "30", "cheque");
     assert_has(
         &plain_text(&order.submit(&service, "/bookings", &cheque).await),
         &["Payment, Check", "For the library"],

@@ -21,7 +21,7 @@ use tests::gift_cards::GiftCard;
 use tests::online::{Money, PayingShop};
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::special_orders::{SUPPLIERS, in_days};
-use tests::trade::PlacedOrder;
+use tests::trade::{PlacedOrder, booking, typed_amount};
 use tests::{ApiClient, hidden, till, wait_until};
 use uuid::Uuid;
 
@@ -305,8 +305,13 @@ impl Story<'_> {
         let json = self.wait_for(part, |json| is_known(json) && has_card_refund(json)).await;
         let due_cents = cents(&json, "refund_due_cents");
         if due_cents > 0 && !part.is_online {
-            let form = [("what", "refunded"), ("cents", &(cents(&json, "refunded_cents") + due_cents).to_string())];
-            part.order.submit(&self.shop.service, "/record", &form).await;
+            let page = self.shop.service.desk.opens(&part.order.desk).await.text;
+            let (before, amount) =
+                (hidden(tests::between(&page, "value=\"refunded\"", "</form>"), "before"), typed_amount(due_cents));
+            let before = before.expect("a form for the refund");
+            part.order
+                .submit(&self.shop.service, "/bookings", &booking("refunded", &before, &amount, "transfer"))
+                .await;
         }
         self.wait_for(part, |json| json["refund_due_cents"] == 0).await
     }

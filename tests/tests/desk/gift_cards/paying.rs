@@ -154,7 +154,7 @@ async fn a_return_becomes_store_credit_once() {
     assert_eq!(reported_amounts(service).await, ["0.00 19.99 0.00 0.00 0.00 0.00 19.99"]);
 
     // A mistake can be undone only while nothing is spent.
-    let undo = [("what", "reversed"), ("before", "1"), ("cents", "1999")];
+    let undo = [("what", "reversed"), ("before", "1"), ("form", "5"), ("cents", "1999")];
     let payment = card.spend(shop, "till-1", 100).await.string("/payment");
     service.posts(&format!("{}/bookings", order.desk), &undo).await.has_text(&["can’t be taken back"]);
     service.submits(&card.desk(), &[("what", "refund"), ("key", &payment), ("amount", "1")]).await;

@@ -28,7 +28,7 @@ async fn post(customer: &Customer, path: &str, fields: &[(&str, &str)]) -> Answe
 /// Sends the checkout for a collection, and returns the order. Without `payment`, the form lacks that field.
 async fn check_out(shop: &PayingShop, customer: &Customer, path: &str, payment: Option<&str>) -> PlacedOrder {
     let page = customer.opens(path).await;
-    let names = ["token", "key", "lines", "total", "amount", "prices"];
+    let names = ["token", "key", "lines", "total", "amount"];
     let values: Vec<_> = names.into_iter().filter_map(|name| Some((name, hidden(&page.text, name)?))).collect();
     let mut form: Vec<(&str, &str)> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
     form.extend([("name", "Ann Lee"), ("email", EMAIL), ("handover", "collection")]);
@@ -193,8 +193,8 @@ async fn programs_get_the_payment_page_and_keep_their_default() {
     });
     assert_eq!(customer.get("/api/v1/shop").await.json()["payments"], expected);
     let by_program = PlacedOrder::place(&shop.service, &[(1, 1)], None).await;
-    let by_old_form = check_out(&shop, &customer, "/checkout?book=1&quantity=1", None).await;
-    for order in [by_program, by_old_form] {
+    let without_choice = check_out(&shop, &customer, "/checkout?book=1&quantity=1", None).await;
+    for order in [by_program, without_choice] {
         assert_eq!(order.json["customer"]["payment"], "on-receipt");
         assert_lacks(&order.json.to_string(), &["payment_url", "pay_by_ms", "test_payment"]);
     }

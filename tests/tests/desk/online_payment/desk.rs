@@ -7,13 +7,13 @@ use serde_json::{Value, json};
 use stripe_double::{Fault, KEY, OTHER_ACCOUNT_KEY, Operation, Times};
 use tests::online::{Money, PayingShop};
 use tests::service::Service;
-use tests::trade::{EMAIL, PlacedOrder};
+use tests::trade::{EMAIL, PlacedOrder, booking};
 use tests::{Answer, ApiClient, assert_lacks_wording, hidden, plain_text};
 
 const UNEVEN: &str = "/desk/orders?to_do=uneven-payment";
 
 async fn books(service: &Service, order: &PlacedOrder, what: &str, before: &str, method: &str) -> Answer {
-    let fields = [("what", what), ("before", before), ("amount", "10.70"), ("method", method)];
+    let fields = booking(what, before, "10.70", method);
     service.posts(&format!("{}/bookings", order.desk), &fields).await
 }
 
@@ -46,8 +46,6 @@ async fn an_awaited_order_is_no_work_and_takes_no_other_payment() {
         .has_status(409)
         .has_text(&["its online payment hasn’t arrived"]);
     books(service, &order, "paid", "0", "cash").await.has_status(409).has_text(&["only Stripe can confirm"]);
-    let marked = service.posts(&format!("{}/record", order.desk), &[("what", "paid"), ("cents", "1070")]).await;
-    marked.has_status(409).has_text(&["only Stripe can confirm"]);
     let number = order.json["number"].to_string();
     let packed = service.follows("/desk/orders/bulk", &[("do", "pack"), ("order", &number)]).await;
     packed.has_status(200).has_text(&["Still awaiting online payment."]);
@@ -242,7 +240,7 @@ async fn a_total_that_changes_after_the_order_is_evened_by_a_refund_or_by_staff(
         .await
         .has_status(200)
         .has_text(&["€7.40 will be refunded to the customer’s card automatically. This refund can’t be undone."]);
-    let rest = [("what", "paid"), ("before", "1"), ("amount", "3.30"), ("method", "transfer")];
+    let rest = booking("paid", "1", "3.30", "transfer");
     service.follows(&format!("{}/bookings", order.desk), &rest).await.has_status(200).has_text(&["Nothing is due."]);
     assert_eq!(shop.money(&order), Money { charged: 2200, refunded: 0 });
 }

@@ -4,7 +4,7 @@ use crate::small_shop;
 use serde_json::json;
 use stripe_double::{Fault, Operation, SessionState, Times};
 use tests::online::{Money, PayingShop};
-use tests::trade::{EMAIL, PlacedOrder, api_order};
+use tests::trade::{EMAIL, PlacedOrder, api_order, booking};
 use tests::{ApiClient, assert_lacks_wording};
 
 async fn paid_order(shop: &PayingShop) -> (PlacedOrder, String) {
@@ -31,7 +31,7 @@ async fn a_pending_refund_is_under_way_and_a_failed_one_is_owed_again() {
     service.desk.wait_for_text(&order.desk, &["Stripe hasn’t paid this refund yet"]).await;
     service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) 1 needs your attention"]).await;
     assert_eq!(balance(&shop, &api, &order).await, [0, 1070]);
-    let by_hand = [("what", "refunded"), ("before", "1"), ("amount", "10.70"), ("method", "cash")];
+    let by_hand = booking("refunded", "1", "10.70", "cash");
     service.posts(&format!("{}/bookings", order.desk), &by_hand).await.has_status(409);
 
     // No page is opened: the outbox finds the result.

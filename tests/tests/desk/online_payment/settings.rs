@@ -133,7 +133,7 @@ async fn the_first_key_offers_online_payment_and_later_ticks_count() {
     submit(&ticks, &[("stripe_key", SPARE_KEY)]).await.has_status(303);
     assert_eq!(offers(&service).await, json!([["on-receipt"], ["invoice", "online"]]));
 
-    // The form of an earlier version has no box for it.
+    // A page that was opened before the shop had a key has no box for it.
     let earlier = [("delivery_payments.shown", "online invoice"), ("delivery_payments.in-advance", "yes")];
     service.submits(SETTINGS, &earlier).await;
     assert_eq!(offers(&service).await, json!([["on-receipt"], ["in-advance", "online"]]));

@@ -23,7 +23,7 @@ async fn open_checkout(service: &Service) -> (Customer, Answer) {
 
 /// Sends the hidden fields of the checkout with these.
 pub(crate) async fn submit(customer: &Customer, page: &Answer, fields: &[&[(&str, &str)]]) -> Answer {
-    let names = ["token", "key", "lines", "total", "amount", "prices"];
+    let names = ["token", "key", "lines", "total", "amount"];
     let hidden = names.map(|name| (name, hidden(&page.text, name).unwrap_or_else(|| panic!("no {name}: {page}"))));
     let shown = [
         "awaited",
@@ -111,59 +111,6 @@ async fn added_tax_waits_for_the_state() {
     assert_eq!(total_of(&service, &submit(&customer, &page, &typed).await).await, 1727);
 }
 
-/// Orders book 1 with a form of the second release, which has neither a total on its button nor billing fields.
-async fn submit_earlier_form(service: &Service, fields: &str) -> Answer {
-    let (customer, page) = open_checkout(service).await;
-    let hidden = ["token", "key", "lines", "total", "prices"]
-        .map(|name| format!("{name}={}", hidden(&page.text, name).expect(name)));
-    let request =
-        customer.request(Method::POST, "/checkout").header("Content-Type", "application/x-www-form-urlencoded");
-    customer.send(request.body(format!("{}&name=Ann+Lee&email={EMAIL}&{fields}", hidden.join("&")))).await
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn forms_of_the_second_release_get_the_checks_of_addresses() {
-    let service = Service::start_with(small_shop()).await;
-    service.submits("/desk/settings", &[("delivery", "DE 3.90\nHK 20\nUS 10")]).await;
-    for (fields, on_invoice) in [
-        // A country without postal codes.
-        ("handover=delivery&street=1+Sample+Road&postal_code=&city=Kowloon&country=HK", "1 Sample Road Kowloon"),
-        // The state behind the town.
-        (
-            "handover=delivery&street=1+Sample+Road&postal_code=62701&city=Springfield+IL&country=US",
-            "Springfield IL 62701",
-        ),
-        // The address of a collection is for the invoice.
-        (
-            "handover=collection&payment=invoice&company=Town+Library&street=Musterweg+1&postal_code=10115&city=Berlin&country=DE",
-            "Musterweg 1 10115 Berlin",
-        ),
-        // An invisible character behind the e-mail address is dropped.
-        ("handover=collection&email=ann@example.org%E2%80%8B", "Ann Lee"),
-    ] {
-        let bought = submit_earlier_form(&service, fields).await;
-        let order = PlacedOrder::from_link(&service, bought.has_status(303).header("location")).await;
-        order.advance(&service, "packed").await;
-        order.document(&service, 0).await.has_status(200).has_text(&[on_invoice]);
-    }
-    for (field, error) in [
-        ("name=%E2%80%8B", "Please fill in “Full name”."),
-        ("name=%E3%80%80", "Please fill in “Full name”."),
-        ("email=ann..lee@example.org", "Enter an email address"),
-        ("email=mailto:ann@example.org", "Enter an email address"),
-    ] {
-        submit_earlier_form(&service, &format!("handover=collection&{field}")).await.has_status(422).has_text(&[error]);
-    }
-    // An address without a top-level domain is asked about once.
-    let (customer, page) = open_checkout(&service).await;
-    let typed = [("handover", "collection"), ("name", "Ann Lee"), ("email", "ann@gmail")];
-    let page = submit(&customer, &page, &[&typed]).await;
-    page.has_status(422).has_text(&["Is ann@gmail correct?"]);
-    let confirmed = hidden(&page.text, "confirmed_email").expect("a field");
-    submit(&customer, &page, &[&typed, &[("confirmed_email", &confirmed)]]).await.has_status(303);
-}
-
 #[tokio::test]
 async fn every_text_may_be_full_of_four_byte_characters() {
     let service = Service::start_with(small_shop()).await;
@@ -173,7 +120,7 @@ async fn every_text_may_be_full_of_four_byte_characters() {
     let mut form: Vec<(&str, &str)> = lines.map(|name| (name, line.as_str())).into();
     form.extend(["city", "region", "billing_city", "billing_region"].map(|name| (name, town.as_str())));
     form.extend([("phone", phone.as_str()), ("vat_number", &short), ("note", &message), ("gift_message", &message)]);
-    form.extend([("email", EMAIL), ("handover", "delivery"), ("has_billing", "yes")]);
+    form.extend([("email", EMAIL), ("handover", "delivery"), ("has_billing", "yes"), ("is_gift", "yes")]);
     form.extend([("country", "KE"), ("billing_country", "KE")]);
     let (customer, page) = open_checkout(&service).await;
     let bought = submit(&customer, &page, &[&form]).await;

@@ -5,7 +5,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::time::{SystemTime, UNIX_EPOCH};
 use tests::service::{Service, text_and_files, until_status};
-use tests::trade::{EMAIL, PlacedOrder, address};
+use tests::trade::{EMAIL, PlacedOrder, address, booking};
 use tests::{Answer, assert_has, assert_lacks, plain_text};
 
 fn customer(email: &str, payment: Option<&str>) -> Value {
@@ -26,7 +26,7 @@ async fn book(service: &Service, order: &PlacedOrder, fields: &[(&str, &str)]) -
 }
 
 async fn transfer(service: &Service, order: &PlacedOrder, before: &str, amount: &str) -> Answer {
-    book(service, order, &[("what", "paid"), ("before", before), ("amount", amount), ("method", "transfer")]).await
+    book(service, order, &booking("paid", before, amount, "transfer")).await
 }
 
 /// Waits until the API has these cents as paid and due, and returns the order's state.
@@ -148,7 +148,14 @@ async fn an_unpaid_order_lapses_and_a_late_payment_is_to_be_refunded() {
     assert_eq!(wait_for_balance(&service, &model, 0, 1460).await, "placed");
 
     assert_has(&transfer(&service, &unpaid, "0", "14.60").await.has_status(200).text, &["a refund of €14.60"]);
-    let confirmed = [("what", "paid"), ("before", "0"), ("amount", "14.60"), ("method", "transfer"), ("sure", "yes")];
+    let confirmed = [
+        ("what", "paid"),
+        ("before", "0"),
+        ("form", "7"),
+        ("amount", "14.60"),
+        ("method", "transfer"),
+        ("sure", "yes"),
+    ];
     book(&service, &unpaid, &confirmed).await.has_status(303);
     service.shows("/desk/today", "Refunds due (1)").await;
     service.shows(&unpaid.link, "We’ll refund €14.60.").await;
@@ -169,9 +176,11 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
     for amount in ["five", "0", "-5"] {
         assert_has(&transfer(&service, &order, "1", amount).await.has_status(422).text, &["isn’t a valid amount"]);
     }
-    let refund = [("what", "refunded"), ("before", "1"), ("amount", "5.01"), ("method", "cash")];
+    let refund = booking("refunded", "1", "5.01", "cash");
     assert_has(&book(&service, &order, &refund).await.has_status(422).text, &["refund more than the €5.00"]);
-    book(&service, &order, &[("what", "reversed"), ("before", "0"), ("cents", "500")]).await.has_status(303);
+    book(&service, &order, &[("what", "reversed"), ("before", "0"), ("form", "7"), ("cents", "500")])
+        .await
+        .has_status(303);
     wait_for_balance(&service, &order, 0, 1460).await;
 
     // "Mark as paid" was a slip, and the money comes later after all.
@@ -179,7 +188,9 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
         service.submits(&format!("{}/record", order.desk), &[("what", what), ("cents", cents)]).await
     };
     mark("paid", "1460").await;
-    book(&service, &order, &[("what", "reversed"), ("before", "1"), ("cents", "1460")]).await.has_status(303);
+    book(&service, &order, &[("what", "reversed"), ("before", "1"), ("form", "7"), ("cents", "1460")])
+        .await
+        .has_status(303);
     wait_for_balance(&service, &order, 0, 1460).await;
     mark("paid", "1460").await;
     mark("paid", "1460").await;
@@ -193,7 +204,7 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
     );
 
     // One action marks the order as collected and takes the payment, also if its first attempt ended after the booking.
-    let handover = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "cash")];
+    let handover = [("what", "handed-over"), ("before", "0"), ("form", "7"), ("cents", "1070"), ("method", "cash")];
     for is_interrupted in [false, true] {
         let order = PlacedOrder::place(&service, &[(1, 1)], None).await;
         book(&service, &order, &handover).await.has_status(409);
@@ -204,7 +215,7 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
             &["Corner Books Marktplatz 1"],
         );
         if is_interrupted {
-            book(&service, &order, &[("what", "paid"), ("before", "0"), ("amount", "10.70"), ("method", "cash")]).await;
+            book(&service, &order, &booking("paid", "0", "10.70", "cash")).await;
         }
         for _ in 0..2 {
             book(&service, &order, &handover).await.has_status(303);

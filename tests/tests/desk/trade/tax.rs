@@ -3,7 +3,7 @@
 use crate::small_shop;
 use serde_json::{Value, json};
 use tests::service::Service;
-use tests::trade::{EMAIL, PlacedOrder, address};
+use tests::trade::{EMAIL, PlacedOrder, address, payment};
 use tests::{assert_has, assert_lacks_wording, plain_text};
 
 /// A book, a lamp in the class `standard`, and a book whose price is whole in every currency.
@@ -69,8 +69,8 @@ async fn each_line_has_the_rate_of_its_class_country_and_day_of_supply() {
     PlacedOrder::place_for(&service, &[(2, 1)], None).await.mark_paid(&service).await;
     // The classic API of an order replica knows no rates.
     let classic = service.shop.operator().buys("orderA", 2, 1, "classic").await.expect("it is sold");
-    let record = format!("/desk/orders/{}/record", classic.answer.integer("/order/id"));
-    service.submits(&record, &[("what", "paid"), ("cents", "2000")]).await;
+    let bookings = format!("/desk/orders/{}/bookings", classic.answer.integer("/order/id"));
+    service.submits(&bookings, &payment("20")).await;
     let takings = ["10,10.00,1.00,11.00,€,AT,,,,", "19,33.62,6.38,40.00,€,DE,,,,", "10,10.00,1.00,11.00,€,FI,,,,"];
     assert_eq!(service.report("takings.csv", 1).await, takings);
 

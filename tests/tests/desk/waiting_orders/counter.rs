@@ -6,14 +6,14 @@ use tests::counter::{Clerk, STOCK, lines_of, wait_for_stock};
 use tests::online::{Money, PayingShop};
 use tests::service::Service;
 use tests::special_orders::{BADGER, COMMA, LEDGER, cancels, orders_for, receives};
-use tests::trade::{EMAIL, PlacedOrder};
+use tests::trade::{EMAIL, PlacedOrder, booking};
 use tests::{Answer, assert_has, assert_lacks, assert_lacks_wording, hidden, plain_text};
 
 const PUT_ASIDE: &str = "/desk/orders/put-aside";
 const PAY_IN_SHOP: [(&str, &str); 1] = [("what", "pay-in-shop")];
 
 async fn takes_cash(service: &Service, order: &PlacedOrder) -> Answer {
-    let fields = [("what", "paid"), ("before", "0"), ("amount", "10.70"), ("method", "cash")];
+    let fields = booking("paid", "0", "10.70", "cash");
     service.posts(&format!("{}/bookings", order.desk), &fields).await
 }
 

@@ -11,7 +11,7 @@ use std::time::Duration;
 use tests::online::PayingShop;
 use tests::service::{Service, TASK_TIMEOUT, ada, until_status};
 use tests::special_orders::{SUPPLIERS, cancels, in_days};
-use tests::trade::PlacedOrder;
+use tests::trade::{PlacedOrder, payment, typed_amount};
 use tests::{ApiClient, assert_lacks_wording, hidden, wait_until};
 use uuid::Uuid;
 
@@ -386,9 +386,9 @@ impl<'a> Purchase<'a> {
         let part = self.parts.get_mut(position).filter(|part| part.is_complete() && !part.is_packed)?;
         match self.payment {
             Payment::Invoice => (),
-            Payment::InAdvance => drop(
-                part.order.submit(service, "/record", &[("what", "paid"), ("cents", &part.total().to_string())]).await,
-            ),
+            Payment::InAdvance => {
+                drop(part.order.submit(service, "/bookings", &payment(&typed_amount(part.total()))).await)
+            }
             // These are left to become overdue.
             Payment::Online => return None,
         }

@@ -53,7 +53,7 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
         ("/api/v1/suggestions?q=emm", "Emma"),
         ("/search?topic=novels", "Emma"),
         ("/opds/topics/novels", "Emma"),
-        ("/sitemaps/0.xml", "/books/1<"),
+        ("/sitemap-0.xml", "/books/1<"),
     ];
     for (path, words) in places {
         customer.wait_for_page(path, words).await;

@@ -4,7 +4,7 @@ use reqwest::Method;
 use std::time::Duration;
 use tests::desk::{at_desk, next_action};
 use tests::service::{Service, TASK_TIMEOUT};
-use tests::trade::{EMAIL, PlacedOrder};
+use tests::trade::{EMAIL, PlacedOrder, payment};
 use tests::{Answer, ShiftedClock, assert_has, wait_until};
 
 /// Starts all replicas again, with a clock that is this many hours ahead of the real one.
@@ -32,7 +32,7 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
         assert_eq!(mail.text.contains("After that, we’ll cancel"), order.link != old.link, "{}", mail.text);
         service.shows(&order.desk, "Customer notified").await;
     }
-    paid.submit(&service, "/record", &[("what", "paid"), ("cents", "1070")]).await;
+    paid.submit(&service, "/bookings", &payment("10.70")).await;
     assert_has(
         &kept.submit(&service, "/record", &[("what", "keep")]).await,
         &["The books will be kept until they’re collected."],
@@ -57,7 +57,7 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
         other => Err(format!("{other:?}")),
     };
     wait_until(TASK_TIMEOUT, "the copy is for sale", restocked).await;
-    let handover = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "cash")];
+    let handover = [("what", "handed-over"), ("before", "0"), ("form", "7"), ("cents", "1070"), ("method", "cash")];
     service.posts(&format!("{}/bookings", left.desk), &handover).await.has_status(409);
     service.posts(&left.desk, &[("to", "shipped")]).await.has_status(409);
 

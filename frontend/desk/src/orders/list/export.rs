@@ -1,6 +1,5 @@
 //! `/desk/orders.csv`: the orders of a list for other programs, with one row for each line of an order.
 
-use super::latest;
 use super::query::{ListQuery, handover_value, payment_value};
 use super::sold_titles::SoldTitles;
 use crate::access::Seller;
@@ -19,7 +18,7 @@ use futures::stream;
 use serve::clock;
 use settings::payment_method;
 use shop::Shop;
-use shop::order_reader::listing::{HandoverFilter, ListedOrder, Page, PaymentFilter, Tab};
+use shop::order_reader::listing::{HandoverFilter, ListedOrder, Page, PaymentFilter};
 use std::io;
 use text::formats::Moment;
 use web::page::unnamed;
@@ -86,11 +85,6 @@ async fn load_chunk(
     query: ListQuery,
     now_ms: u64,
 ) -> Result<(Vec<ListedOrder>, Option<ListQuery>), Problem> {
-    // These lists begin with the oldest order, but their files have always begun with the latest.
-    if matches!(query.tab, Tab::State(_)) && query.tab.is_work_list() && !query.has_filters() {
-        let (part, cursor) = latest::load(shop, &query, CHUNK).await?;
-        return Ok((part.orders, cursor.is_some().then_some(ListQuery { cursor, ..query })));
-    }
     let filter = query.filter(shop.settings.current().zone(), now_ms);
     let part = shop.order_reader.list(&filter, Page { after: query.after, ..Page::first(CHUNK) }).await?;
     Ok((part.orders, part.next.is_some().then_some(ListQuery { after: part.next, ..query })))

@@ -1,7 +1,6 @@
 //! The line below a list: which of its orders the page shows, and the links to the pages around it.
 
 use super::query::{ListQuery, PAGE_SIZE};
-use domain::order::ListPosition;
 use shop::order_reader::listing::OrderPage;
 use text::Texts;
 use web::page::Frame;
@@ -63,15 +62,6 @@ impl Pager {
                 tab if tab.is_work_list() => Sequence::Oldest,
                 _ => Sequence::Newest,
             },
-        }
-    }
-
-    /// The pager of a page at a cursor, whose position in the list is unknown.
-    pub(super) fn from_cursor(query: &ListQuery, next: Option<ListPosition>) -> Self {
-        Self {
-            previous: Some(query.at_page(1).href()),
-            next: next.map(|cursor| ListQuery { cursor: Some(cursor), ..query.clone() }.href()),
-            ..Self::default()
         }
     }
 

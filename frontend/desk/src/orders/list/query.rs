@@ -2,7 +2,6 @@
 
 use crate::orders::work_lists::{self, format_position, parse_position};
 use domain::calendar::{Zone, add_days};
-use domain::order::ListPosition;
 use domain::{ItemId, Problem};
 use order_rules::report::Period;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -10,7 +9,6 @@ use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::order_reader::listing::{HandoverFilter, OrderFilter, Page, PaymentFilter, Tab, WorkPosition};
 use text::Texts;
-use web::cursor::OrderCursor;
 
 /// Orders per page.
 pub(crate) const PAGE_SIZE: u32 = 50;
@@ -42,8 +40,6 @@ pub(crate) struct ListQuery {
     pub(crate) page: Option<u32>,
     /// The position after which the page begins.
     pub(crate) after: Option<WorkPosition>,
-    /// Like `after`, in the addresses of earlier releases. Their lists have no filters, and begin with the latest order.
-    pub(crate) cursor: Option<ListPosition>,
 }
 
 /// The parameters as they are sent. A form sends an empty value for "any".
@@ -61,7 +57,6 @@ struct Parameters {
     q: String,
     page: String,
     after: String,
-    cursor: String,
 }
 
 impl ListQuery {
@@ -89,7 +84,6 @@ impl ListQuery {
             search: sent.q.trim().to_owned(),
             page: optional(texts, "page", &sent.page, |text| text.parse::<u32>().ok())?.filter(|page| *page > 1),
             after: optional(texts, "after", &sent.after, parse_position)?,
-            cursor: optional(texts, "cursor", &sent.cursor, |text| Some(text.parse::<OrderCursor>().ok()?.0))?,
         })
     }
 
@@ -114,10 +108,7 @@ impl ListQuery {
 
     /// Whether the page leaves sales at the counter out. A day at the till would bury the orders.
     pub(super) const fn hides_counter_sales(&self) -> bool {
-        matches!(self.tab, Tab::All | Tab::Closed)
-            && self.handover.is_none()
-            && self.book.is_none()
-            && self.cursor.is_none()
+        matches!(self.tab, Tab::All | Tab::Closed) && self.handover.is_none() && self.book.is_none()
     }
 
     /// Returns the part of the list to show.
@@ -128,7 +119,7 @@ impl ListQuery {
     /// Returns the same list at a page, from 1.
     pub(crate) fn at_page(&self, number: u64) -> Self {
         let page = u32::try_from(number).ok().filter(|page| *page > 1);
-        Self { page, after: None, cursor: None, ..self.clone() }
+        Self { page, after: None, ..self.clone() }
     }
 
     pub(crate) fn encode(&self) -> String {
@@ -152,11 +143,6 @@ impl ListQuery {
             ("q", Some(self.search.clone())),
             ("page", self.page.map(|page| page.to_string())),
             ("after", self.after.map(format_position)),
-            // Half of the id is enough for a position, and gives no access to the order.
-            (
-                "cursor",
-                self.cursor.map(|ListPosition(ms, id)| OrderCursor(ListPosition(ms, id.without_secret())).to_string()),
-            ),
         ];
         own.into_iter().filter_map(|(name, value)| Some((name, value.filter(|value| !value.is_empty())?))).collect()
     }
@@ -213,9 +199,7 @@ pub(super) const fn payment_value(payment: PaymentFilter) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use domain::OrderId;
     use text::ENGLISH;
-    use uuid::Uuid;
 
     #[test]
     fn a_query_is_encoded_as_it_was_parsed() {
@@ -233,17 +217,10 @@ mod tests {
 
     #[test]
     fn an_unknown_value_is_rejected_with_its_name() {
-        for query in ["state=Packed", "state=to-pack", "to_do=x", "days=0", "payment=x", "page=-1", "cursor=1"] {
+        for query in ["state=Packed", "state=to-pack", "to_do=x", "days=0", "payment=x", "page=-1", "after=x"] {
             let problem = ListQuery::parse(ENGLISH, query).expect_err(query);
             assert_eq!((problem.status, problem.field.as_deref()), (422, query.split('=').next()));
         }
-    }
-
-    #[test]
-    fn a_cursor_does_not_contain_the_id_of_an_order() {
-        let id = OrderId(Uuid::from_u128(0x1234_5678_9abc_def0_1234_5678_9abc_def0));
-        let query = ListQuery { cursor: Some(ListPosition(7, id)), ..ListQuery::default() };
-        assert_eq!(query.encode(), "cursor=000000000007123456789abcdef00000000000000000");
     }
 
     #[test]

@@ -86,14 +86,6 @@ impl Checkout {
         (cents == total_cents).then_some(lines)
     }
 
-    /// Returns the quote for a form that has shown the price of one copy. It is empty unless the book has that price.
-    pub async fn quote_at(&self, line: Line, shown_cents: Option<u64>, seen: &Seen) -> Vec<QuoteLine> {
-        let Some(shown_cents) = shown_cents else { return Vec::new() };
-        let mut quote = self.quote_lines(&[line], seen).await.unwrap_or_default();
-        quote.retain(|one| u64::from(one.line.cost.cents()) == shown_cents);
-        quote
-    }
-
     /// Returns these cards as a way to pay. What they leave is never too little for an online payment.
     pub fn card_payment(&self, cards: Vec<CardOffer>) -> ChosenCards {
         let takes_online = self.settings.current().stripe_key().is_some();

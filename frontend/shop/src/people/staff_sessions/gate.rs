@@ -1,5 +1,5 @@
 //! Signs operators in to the desk. An operator needs the operators' token or a staff account, and signs in again when the
-//! session expires or the token is replaced. The token of the replicas is accepted too: the first release has only that one.
+//! session expires or the token is replaced.
 //!
 //! The token itself is in no cookie. A session is signed and has its own expiry time, so every frontend accepts it and none
 //! stores it; `sign_outs.rs` knows those that were ended early. Pure, except for the rate limiter.
@@ -93,21 +93,21 @@ pub struct Gate {
     seal: Seal,
     /// The key under which tokens are hashed, so that they are compared in constant time at any length.
     tokens: [u8; 32],
-    accepted: [blake3::Hash; 2],
+    accepted: blake3::Hash,
     /// The key that signs the links for the first administrator.
     invitations: [u8; 32],
     guesses: RateLimiter,
 }
 
 impl Gate {
-    /// Creates the gate of a cluster with these tokens of its operators and its replicas.
-    pub fn new(token: &str, replicas: &str) -> Self {
+    /// Creates the gate of a cluster with this operator's token.
+    pub fn new(token: &str) -> Self {
         const PURPOSE: Purpose =
             Purpose { cookies: "bookend frontend desk cookie v1", forms: "bookend frontend desk form v1" };
         let tokens = blake3::derive_key("bookend frontend desk token v1", token.as_bytes());
         Self {
             seal: Seal::new(PURPOSE, token),
-            accepted: [token, replicas].map(|token| blake3::keyed_hash(&tokens, token.as_bytes())),
+            accepted: blake3::keyed_hash(&tokens, token.as_bytes()),
             tokens,
             invitations: blake3::derive_key("bookend frontend desk invitation v1", token.as_bytes()),
             guesses: RateLimiter::new(GUESSES.0, GUESSES.1),
@@ -126,7 +126,7 @@ impl Gate {
     ) -> Result<OperatorSession, DeskSignInError> {
         self.guesses.take(&from, steady_ms)?;
         let shown = blake3::keyed_hash(&self.tokens, shown.trim().as_bytes());
-        if !self.accepted.contains(&shown) {
+        if shown != self.accepted {
             return Err(DeskSignInError::Wrong);
         }
         self.guesses.give_back(&from);
@@ -201,8 +201,8 @@ mod tests {
 
     #[test]
     fn the_token_gives_access_to_every_frontend_for_twelve_hours() {
-        let session = signed_in(&Gate::new("the token", "of the replicas"));
-        let other = Gate::new("the token", "of the replicas");
+        let session = signed_in(&Gate::new("the token"));
+        let other = Gate::new("the token");
         let cookie = other.seal(&session, true);
         for expected in ["HttpOnly", "SameSite=Strict", "Secure", "Path=/desk", "Max-Age=43200"] {
             assert!(cookie.to_string().contains(expected), "{cookie}");
@@ -212,12 +212,12 @@ mod tests {
         assert_eq!(opened(SESSION_S - 1), Some(session));
         assert_eq!(opened(0).expect("let in").who(), &ann(), "whatever stands in a name");
         assert_eq!((opened(SESSION_S), other.open(cookie.clone(), NOW_MS / 1000 - 1)), (None, None));
-        assert_eq!(Gate::new("another token", "of the replicas").open(cookie.clone(), NOW_MS / 1000), None);
+        assert_eq!(Gate::new("another token").open(cookie.clone(), NOW_MS / 1000), None);
     }
 
     #[test]
     fn a_cookie_that_was_changed_is_no_session() {
-        let gate = Gate::new("the token", "of the replicas");
+        let gate = Gate::new("the token");
         let cookie = gate.seal(&signed_in(&gate), false);
         for position in 0..cookie.value().len() {
             let mut changed = cookie.value().as_bytes().to_vec();
@@ -229,7 +229,7 @@ mod tests {
 
     #[test]
     fn guesses_at_the_token_are_limited_and_the_right_one_does_not_count() {
-        let gate = Gate::new("the token", "of the replicas");
+        let gate = Gate::new("the token");
         for _ in 0..50 {
             signed_in(&gate);
         }
@@ -242,14 +242,12 @@ mod tests {
         }
         let slowed = gate.sign_in("the token", ann(), from(), Uuid::nil(), NOW_MS, 0);
         assert_matches!(slowed, Err(DeskSignInError::RateLimited(_)), "also the right one");
-        for right in ["the token", "of the replicas"] {
-            assert!(gate.sign_in(right, ann(), from(), Uuid::nil(), NOW_MS, 10_000).is_ok(), "{right}");
-        }
+        assert!(gate.sign_in("the token", ann(), from(), Uuid::nil(), NOW_MS, 10_000).is_ok());
     }
 
     #[test]
     fn a_form_token_fits_one_session_only() {
-        let gate = Gate::new("the token", "of the replicas");
+        let gate = Gate::new("the token");
         let (mine, other) =
             (signed_in(&gate), OperatorSession { staff: None, id: Uuid::from_u128(8), since_s: 0, who: ann() });
         let token = gate.form_token(&mine);

@@ -1,7 +1,6 @@
 //! Reads the customer of the checkout's form, with the shop's terms. This module does no I/O.
 
-use super::form::{CheckoutForm, ShownTotal};
-use domain::account::Email;
+use super::form::{COLLECTION, CheckoutForm};
 use domain::customer::{Customer, Handover};
 use pricing::Contents;
 use settings::{Recipient, RecipientError, ShopSettings};
@@ -11,35 +10,26 @@ use web::form_error::Error;
 use web::form_fields::FieldReader;
 use web::rate_choice;
 
-/// Whom an order is for.
-#[derive(Debug)]
-pub(super) struct Details {
-    /// The address that finds the order later.
-    pub(super) email: Option<Email>,
-    /// `None` for a form of the first release.
-    pub(super) recipient: Option<Recipient>,
-}
-
 /// Why a form orders nothing.
 #[derive(Debug)]
 pub(super) enum DetailsError {
     /// All validation errors.
     Fields(Vec<Error>),
-    /// The way to pay does not go with the handover.
-    PaymentNotOffered,
+    /// The form has no handover, or its way to pay does not go with the handover.
+    ChoiceNotOffered,
 }
 
 impl CheckoutForm {
     /// Reads whom the order is for.
-    pub(super) fn details(
+    pub(super) fn recipient(
         &self,
         settings: &ShopSettings,
         contents: Contents,
         texts: Texts,
         currency: &str,
-    ) -> Result<Details, DetailsError> {
-        if self.handover.is_empty() {
-            return self.anonymous_details(texts);
+    ) -> Result<Recipient, DetailsError> {
+        if !self.is_delivery() && self.handover != COLLECTION {
+            return Err(DetailsError::ChoiceNotOffered);
         }
         let mut reader = FieldReader::new(texts);
         let customer = self.read_customer(settings, &mut reader);
@@ -48,34 +38,36 @@ impl CheckoutForm {
             return Err(DetailsError::Fields(reader.errors));
         };
         if self.lacks_offered_payment(settings) {
-            return Err(DetailsError::PaymentNotOffered);
+            return Err(DetailsError::ChoiceNotOffered);
         }
-        let email = customer.email.clone();
-        let recipient =
-            settings.recipient(customer, contents, texts.language, currency).map_err(|error| match error {
-                RecipientError::NoDelivery(error) => DetailsError::Fields(vec![rate_choice::explain(error, texts)]),
-                RecipientError::PaymentNotOffered(..) => DetailsError::PaymentNotOffered,
-            })?;
-        Ok(Details { email, recipient: Some(recipient) })
-    }
-
-    fn anonymous_details(&self, texts: Texts) -> Result<Details, DetailsError> {
-        let email = Some(self.customer.email.trim()).filter(|email| !email.is_empty()).map(str::parse).transpose();
-        let invalid = |_| DetailsError::Fields(vec![Error::in_field("email", texts.accounts().invalid_email())]);
-        Ok(Details { email: email.map_err(invalid)?, recipient: None })
+        settings.recipient(customer, contents, texts.language, currency).map_err(|error| match error {
+            RecipientError::NoDelivery(error) => DetailsError::Fields(vec![rate_choice::explain(error, texts)]),
+            RecipientError::PaymentNotOffered(..) => DetailsError::ChoiceNotOffered,
+        })
     }
 
     fn read_customer(&self, settings: &ShopSettings, reader: &mut FieldReader) -> Option<Customer> {
         let labels = reader.texts.checkout();
         let handover = if self.is_delivery() { Handover::Delivery } else { Handover::Collection };
-        let has_billing = if self.has_only_company() { String::new() } else { self.customer.has_billing.clone() };
-        let customer = CustomerForm { has_billing, ..self.customer.clone() }.read(handover, reader);
+        let customer = self.visible_customer().read(handover, reader);
         // Browsers send a line break as two characters.
         let note = reader.paragraphs("note", labels.note(), &self.note.replace("\r\n", "\n"));
         let gift_message = self.gift_message.replace("\r\n", "\n");
         let gift_message = reader.paragraphs("gift_message", labels.gift_message(), &gift_message);
         let delivery_rate = reader.optional(rate_choice::FIELD, reader.texts.rates().choice(), &self.delivery_rate);
         Some(Customer { payment: Some(self.payment(settings)), delivery_rate, note, gift_message, ..customer? })
+    }
+
+    /// Returns the customer's fields without those that the page hides. The company is among the billing fields.
+    fn visible_customer(&self) -> CustomerForm {
+        let mut customer = self.customer.clone();
+        if !customer.uses_billing() {
+            customer.company.clear();
+            customer.vat_number.clear();
+        } else if self.has_only_company() {
+            customer.has_billing.clear();
+        }
+        customer
     }
 
     /// Whether the billing fields name a company and nothing else. The invoice then has the address of the delivery, if any.
@@ -87,11 +79,8 @@ impl CheckoutForm {
 
     fn check_delivery(&self, settings: &ShopSettings, reader: &mut FieldReader) {
         let Some(country) = self.customer.delivery.country().filter(|_| self.is_delivery()) else { return };
-        let texts = reader.texts.checkout();
         if !settings.delivery().reach(country) {
-            reader.refuse("country", texts.no_delivery());
-        } else if self.shown_total() == ShownTotal::NotSent && self.prices != settings.delivery().fingerprint() {
-            reader.refuse("country", texts.delivery_price_changed());
+            reader.refuse("country", reader.texts.checkout().no_delivery());
         }
     }
 }
@@ -114,23 +103,19 @@ mod tests {
     }
 
     fn customer(form: &CheckoutForm) -> Customer {
-        form.details(&settings(), Contents::OnlyBooks, ENGLISH, "€")
-            .expect("nothing is wrong")
-            .recipient
-            .expect("a customer")
-            .customer
+        form.recipient(&settings(), Contents::OnlyBooks, ENGLISH, "€").expect("nothing is wrong").customer
     }
 
     fn wrong_fields(fields: &str) -> Vec<&'static str> {
-        match form(fields).details(&settings(), Contents::OnlyBooks, ENGLISH, "€") {
+        match form(fields).recipient(&settings(), Contents::OnlyBooks, ENGLISH, "€") {
             Err(DetailsError::Fields(errors)) => errors.iter().map(|error| error.field).collect(),
-            Ok(_) | Err(DetailsError::PaymentNotOffered) => Vec::new(),
+            Ok(_) | Err(DetailsError::ChoiceNotOffered) => Vec::new(),
         }
     }
 
     #[test]
     fn the_next_form_describes_the_same_customer() {
-        for fields in [DELIVERY, "handover=collection&payment=on-receipt&company=Town+Library"] {
+        for fields in [DELIVERY, "handover=collection&payment=on-receipt&has_billing=yes&company=Town+Library"] {
             let first = customer(&form(&format!("{ANN}&{fields}")));
             let next = CheckoutForm { amount: "1".into(), ..CheckoutForm::from_customer(Some(&first), &settings()) };
             assert_eq!(customer(&next), first);
@@ -172,7 +157,6 @@ mod tests {
             assert_eq!(customer.billing_address, None);
             customer.company.is_some()
         };
-        assert!(company(""), "a form of the second release");
         assert!(company("&has_billing=yes&billing_country=DE&billing_street="));
         assert!(!company("&billing_country=DE&billing_street="));
     }

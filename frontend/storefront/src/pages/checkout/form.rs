@@ -14,7 +14,7 @@ use web::customer_form::CustomerForm;
 use web::rate_choice::RateChoice;
 
 /// Value of `handover` for books that are collected in the shop.
-const COLLECTION: &str = "collection";
+pub(super) const COLLECTION: &str = "collection";
 /// Value of `handover` for books that are sent to an address.
 const DELIVERY: &str = "delivery";
 /// Value of a ticked checkbox.
@@ -22,10 +22,7 @@ pub(super) const YES: &str = "yes";
 /// Value of `amount` on a page that names no total.
 pub(super) const OPEN: &str = "open";
 
-/// The content of the form. `lines`, `total`, `amount` and `prices` are those that the customer has seen.
-///
-/// Forms of the first release have no `handover`: they place an order without a customer. Their `email` only helps to find it.
-/// Forms of the second release have no `amount`.
+/// The content of the form. `lines`, `total` and `amount` are those that the customer has seen.
 #[derive(Clone, Default, PartialEq, Eq, Deserialize)]
 // It has the codes of gift cards, which must not get into a log.
 #[cfg_attr(test, derive(Debug))]
@@ -38,8 +35,6 @@ pub(super) struct CheckoutForm {
     pub(super) total: Option<u64>,
     /// The total on the page, in cents, or [`OPEN`].
     pub(super) amount: String,
-    /// A short hash of the prices of deliveries. It protects a form without `amount`.
-    pub(super) prices: String,
     /// The ids of the books that the page has shown as still to come.
     pub(super) awaited: String,
     /// Their dates, and the copies that get a later order; see [`super::waits`].
@@ -77,8 +72,6 @@ pub(super) struct CheckoutForm {
     pub(super) newsletter: String,
     /// A checkbox: the name on the parcel and the gift message count only if this is not empty.
     pub(super) is_gift: String,
-    /// Not empty if the page had that checkbox. Earlier releases had the two fields without it.
-    pub(super) asks_gift: String,
     pub(super) gift_message: String,
     /// A book and its new number of copies, such as `18 4`, from a button beside a line with too little stock.
     #[serde(rename = "mend")]
@@ -87,36 +80,18 @@ pub(super) struct CheckoutForm {
     pub(super) update: String,
 }
 
-/// The total that the customer saw when ordering.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum ShownTotal {
-    /// The form is of an earlier release.
-    NotSent,
-    /// The button named none.
-    Open,
-    Cents(u64),
-}
-
 impl CheckoutForm {
     /// Reads the fields of a request.
     ///
     /// # Errors
     /// If a field is unknown, or is not a number where one belongs.
     pub(super) fn from_fields(fields: Vec<(String, String)>) -> Result<Self, Problem> {
-        let has_billing_fields = fields.iter().any(|(name, _)| name.starts_with("billing_"));
-        let (mut customer, form): (CustomerForm, Self) = CustomerForm::split(fields)?;
-        // The page has the company among the billing fields, and hides it with them. Earlier releases had it apart.
-        if has_billing_fields && !customer.uses_billing() {
-            customer.company.clear();
-            customer.vat_number.clear();
-        }
+        let (customer, form): (CustomerForm, Self) = CustomerForm::split(fields)?;
         let waits = form.awaited_items().into_iter().any(|item| !super::waits::is_shown_as_unconfirmed(&form, item));
-        let mut form = Self { waits, customer, ..form }.with_company_shown();
-        if !form.asks_gift.is_empty() && !form.is_gift() {
+        let mut form = Self { waits, customer, ..form };
+        if !form.is_gift() {
             form.customer.delivery_name.clear();
             form.gift_message.clear();
-        } else if !form.customer.delivery_name.is_empty() || !form.gift_message.is_empty() {
-            form.is_gift = YES.into();
         }
         Ok(form)
     }
@@ -131,20 +106,17 @@ impl CheckoutForm {
             .clone()
             .filter(|_| customer.delivery_name.as_ref().is_none_or(|name| *name == customer.name));
         let own = Customer { address, delivery_name: None, purchase_order: None, ..customer.clone() };
-        let form = Self {
+        let mut form = Self {
             customer: CustomerForm::from_customer(&own),
             handover: if can_deliver { DELIVERY } else { COLLECTION }.into(),
             payment: customer.payment.map_or_default(payment_method::form_value).into(),
             ..Self::default()
         };
-        form.with_company_shown()
-    }
-
-    fn with_company_shown(mut self) -> Self {
-        if self.has_company() {
-            self.customer.has_billing = YES.into();
+        // The page has the company among the billing fields.
+        if form.has_company() {
+            form.customer.has_billing = YES.into();
         }
-        self
+        form
     }
 
     /// Whether a company or its VAT number is filled in.
@@ -160,7 +132,6 @@ impl CheckoutForm {
             ("lines", self.lines.unwrap_or_default()),
             ("total", self.total.map_or_default(|cents| cents.to_string())),
             ("amount", self.amount),
-            ("prices", self.prices),
             ("awaited", self.awaited),
             ("dates", self.dates),
             ("later", self.later),
@@ -230,11 +201,9 @@ impl CheckoutForm {
         CartSnapshot { lines: self.lines.clone(), total: self.total }
     }
 
-    pub(super) fn shown_total(&self) -> ShownTotal {
-        if self.amount.is_empty() {
-            return ShownTotal::NotSent;
-        }
-        self.amount.parse().map_or(ShownTotal::Open, ShownTotal::Cents)
+    /// The total that the customer saw when ordering, in cents; `None` if the page named none.
+    pub(super) fn shown_total(&self) -> Option<u64> {
+        self.amount.parse().ok()
     }
 
     /// Whether the customer asks for a delivery.

@@ -1,7 +1,7 @@
 //! The message above the checkout: why nothing was bought, or what stands in the way. This module does no I/O.
 
 use super::Source;
-use super::form::{CheckoutForm, ShownTotal};
+use super::form::CheckoutForm;
 use super::summary::Summary;
 use super::waits::Waits;
 use crate::pages::discount::CodeField;
@@ -206,11 +206,7 @@ impl Comparison<'_> {
     }
 
     fn has_other_total(&self) -> bool {
-        match self.form.shown_total() {
-            ShownTotal::NotSent => false,
-            ShownTotal::Open => self.summary.total_cents.is_some(),
-            ShownTotal::Cents(cents) => self.summary.total_cents != Some(cents),
-        }
+        self.form.shown_total() != self.summary.total_cents
     }
 
     fn total(&self) -> Point {

@@ -72,10 +72,9 @@ struct CheckoutPage<'a> {
     /// What follows from a first or only order that has to wait for books.
     waiting_terms: Option<String>,
     summary: Summary,
-    /// What the form sends back of the summary: the lines, the total, and a hash of the prices of deliveries.
+    /// What the form sends back of the summary: the lines and the total.
     snapshot: CartSnapshot,
     amount: String,
-    prices: String,
     legal: Vec<LegalNote>,
     /// Whether the total gets the focus, because the button that changed a line is gone.
     has_new_quantity: bool,
@@ -259,10 +258,9 @@ impl CheckoutVisit<'_> {
             amount: summary.total_cents.map_or_else(|| OPEN.into(), |cents| cents.to_string()),
             summary,
             snapshot,
-            prices: settings.delivery().fingerprint(),
             is_prefilled: matches!(occasion, Occasion::Arrival) && !form.customer.name.is_empty(),
             legal: legal_notes(settings, texts),
-            has_new_quantity: matches!(occasion, Occasion::QuantityChange) || self.request.query_string() == "mended",
+            has_new_quantity: matches!(occasion, Occasion::QuantityChange),
         };
         Ok(self.with_code_cookies(code.as_ref(), private_page(occasion.status(), &page)))
     }

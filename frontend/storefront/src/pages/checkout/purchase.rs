@@ -1,12 +1,11 @@
 //! Places the order of the checkout's form, and decides what the customer sees if nothing was bought.
 
 use super::cards::EnteredCards;
-use super::customer::{Details, DetailsError};
-use super::form::ShownTotal;
+use super::customer::DetailsError;
+use super::form::YES;
 use super::notice::Occasion;
 use super::waits::{Waits, is_shown_as_unconfirmed};
 use super::{CheckoutVisit, FOUND, GiftSource, Source};
-use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
 use crate::pages::discount;
 use crate::pages::give::{self, GiftRefusal};
@@ -92,17 +91,15 @@ impl CheckoutVisit<'_> {
         };
         let texts = visitor::texts(self.request);
         // For such a collection, the page shows the billing fields without their checkbox.
-        if !self.form.is_delivery()
-            && matches!(self.form.shown_total(), ShownTotal::Cents(cents) if settings.needs_buyer_address(cents))
+        if !self.form.is_delivery() && self.form.shown_total().is_some_and(|cents| settings.needs_buyer_address(cents))
         {
-            self.form.customer.has_billing = "yes".into();
+            self.form.customer.has_billing = YES.into();
         }
         let contents = self.contents(&settings).await?;
-        let Details { email, mut recipient } = match self.form.details(&settings, contents, texts, &self.shop.currency)
-        {
-            Ok(details) => details,
+        let mut recipient = match self.form.recipient(&settings, contents, texts, &self.shop.currency) {
+            Ok(recipient) => recipient,
             Err(DetailsError::Fields(errors)) => return self.show(Occasion::Errors(errors)).await,
-            Err(DetailsError::PaymentNotOffered) => return self.show(Occasion::Review).await,
+            Err(DetailsError::ChoiceNotOffered) => return self.show(Occasion::Review).await,
         };
         let has_new_rate = self.form.is_delivery()
             && self
@@ -112,56 +109,48 @@ impl CheckoutVisit<'_> {
         if self.form.has_unchecked_code() || self.form.has_unchecked_card() || has_new_rate {
             return self.show(Occasion::Review).await;
         }
-        if let Some(recipient) = recipient.as_mut().filter(|_| !self.form.is_code_applied.is_empty()) {
-            self.grant_code(recipient).await;
+        if !self.form.is_code_applied.is_empty() {
+            self.grant_code(&mut recipient).await;
         }
-        let total = match self.form.shown_total() {
-            ShownTotal::NotSent => None,
-            ShownTotal::Open => return self.show(Occasion::Review).await,
-            ShownTotal::Cents(cents) => Some(cents),
-        };
-        if recipient
-            .as_ref()
-            .zip(total)
-            .is_some_and(|(recipient, cents)| settings.lacks_buyer_address(&recipient.customer, cents))
+        let Some(total) = self.form.shown_total() else { return self.show(Occasion::Review).await };
+        if settings.lacks_buyer_address(&recipient.customer, total) {
+            let error = Error::in_field("billing_street", texts.duties().needs_address());
+            return self.show(Occasion::Errors(vec![error])).await;
+        }
+        if !self.agree_on_waits(&mut recipient, &key).await? {
+            return self.show(Occasion::Review).await;
+        }
+        let from = visitor::address(self.request);
+        recipient.cards =
+            EnteredCards::check(self.shop, texts, &self.form, &recipient.awaited, from, false).await.payment;
+        let totals = self.order_totals(&recipient, total).await?;
+        let has_cards_as_shown = recipient.cards.cents(totals.first().copied().unwrap_or(0)) == self.form.card_cents;
+        let is_covered = self.form.card_cents > 0 && total == self.form.card_cents;
+        if recipient.pays_online()
+            && !is_covered
+            && let Some(text) = online_obstacle(self.shop, texts, totals.into_iter().min())
         {
-            return self
-                .show(Occasion::Errors(vec![Error::in_field("billing_street", texts.duties().needs_address())]))
-                .await;
+            return self.show(Occasion::Errors(vec![Error { field: "payment", text }])).await;
         }
-        let mut has_cards_as_shown = self.form.card_cents == 0;
-        if let Some(recipient) = &mut recipient {
-            if !self.agree_on_waits(recipient, &key).await? {
-                return self.show(Occasion::Review).await;
-            }
-            let from = visitor::address(self.request);
-            recipient.cards =
-                EnteredCards::check(self.shop, texts, &self.form, &recipient.awaited, from, false).await.payment;
-            let totals = self.order_totals(recipient, total).await?;
-            has_cards_as_shown = recipient.cards.cents(totals.first().copied().unwrap_or(0)) == self.form.card_cents;
-            let is_covered = self.form.card_cents > 0 && total == Some(self.form.card_cents);
-            if recipient.pays_online()
-                && !is_covered
-                && let Some(text) = online_obstacle(self.shop, texts, totals.into_iter().min())
-            {
-                return self.show(Occasion::Errors(vec![Error { field: "payment", text }])).await;
-            }
-            visitor::limit_orders(self.request, self.shop).map_err(|error| self.retry_page(error.into()))?;
-        } else {
-            check_anonymous_form(self.shop, self.request, &self.source.href()).await?;
-        }
+        visitor::limit_orders(self.request, self.shop).map_err(|error| self.retry_page(error.into()))?;
         // No basket has this total. So nothing is bought, but a repeated form still finds the order that has emptied its cards.
-        let total = if has_cards_as_shown { total } else { Some(u64::MAX) };
+        let total = if has_cards_as_shown { total } else { u64::MAX };
+        self.buy(key, recipient, total).await
+    }
+
+    /// Buys at this total in cents, and shows the order or the reason why there is none.
+    async fn buy(mut self, key: IdempotencyKey, recipient: Recipient, total: u64) -> PageResult {
+        let email = recipient.customer.email.clone();
         let outcome = match self.source.clone() {
             Source::Cart => self.buy_cart(key, recipient, total).await,
             Source::Book(line) => self.buy_book(line, key, recipient, total).await,
-            Source::Gift(gift) => self.buy_gift(gift, recipient.as_ref(), total).await,
+            Source::Gift(gift) => self.buy_gift(gift, &recipient, total).await,
         };
         let order = match outcome {
             Ok(receipt) => receipt.order,
             Err(failure) => return self.explain(failure).await,
         };
-        match refusal_note(texts, &order) {
+        match refusal_note(visitor::texts(self.request), &order) {
             Some(reason) => self.start_again(&order, reason).await,
             None => Ok(self.show_order(&order, email).await),
         }
@@ -245,9 +234,9 @@ impl CheckoutVisit<'_> {
     }
 
     /// Returns the cents of each order that the checkout makes; none if they are not known.
-    async fn order_totals(&self, recipient: &Recipient, total: Option<u64>) -> Result<Vec<u64>, PageRefusal> {
+    async fn order_totals(&self, recipient: &Recipient, total: u64) -> Result<Vec<u64>, PageRefusal> {
         if recipient.later.is_empty() {
-            return Ok(Vec::from_iter(total.or(self.form.snapshot().total)));
+            return Ok(vec![total]);
         }
         let cart = self.source.load(self.shop, &self.session).await?;
         let lines = cart.offered_lines().unwrap_or_default();
@@ -255,14 +244,15 @@ impl CheckoutVisit<'_> {
         Ok(lines.map_or_default(|lines| order_totals(recipient, &lines).collect()))
     }
 
-    async fn buy_cart(
-        &mut self,
-        key: IdempotencyKey,
-        recipient: Option<Recipient>,
-        total_cents: Option<u64>,
-    ) -> Result<Receipt, Failure> {
+    async fn buy_cart(&mut self, key: IdempotencyKey, recipient: Recipient, total: u64) -> Result<Receipt, Failure> {
         let from = visitor::limited_buyer(self.request).await;
-        let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient, from };
+        let purchase = CartPurchase {
+            key,
+            snapshot: self.form.snapshot(),
+            total_cents: Some(total),
+            recipient: Some(recipient),
+            from,
+        };
         let bought = self.shop.buying.carts.checkout(&mut self.session, &purchase).await?;
         self.shop.buying.checkout.check_repeat(&bought, purchase.recipient.as_ref()).await?;
         Ok(bought.receipt)
@@ -272,16 +262,17 @@ impl CheckoutVisit<'_> {
         &mut self,
         line: Line,
         key: IdempotencyKey,
-        recipient: Option<Recipient>,
-        total: Option<u64>,
+        recipient: Recipient,
+        total: u64,
     ) -> Result<Receipt, Failure> {
         let checkout = &self.shop.buying.checkout;
         let basket = Basket::single(line.item, line.quantity);
-        let quote = checkout.confirm(&basket, recipient.as_ref(), total, &self.session.seen).await;
+        let quote = checkout.confirm(&basket, Some(&recipient), Some(total), &self.session.seen).await;
         let is_as_seen = quote.is_some();
         let quote = quote.unwrap_or_default();
         let from = visitor::limited_buyer(self.request).await;
-        let purchase = KeyedPurchase { basket, buyer: self.session.buyer(), key, recipient, quote, from };
+        let purchase =
+            KeyedPurchase { basket, buyer: self.session.buyer(), key, recipient: Some(recipient), quote, from };
         // A repeated purchase returns its order, whatever that would cost now.
         if !is_as_seen && !checkout.has_order(&purchase).await? {
             return Err(Failure::NotAsSeen);
@@ -289,12 +280,7 @@ impl CheckoutVisit<'_> {
         Ok(checkout.buy(&purchase, &mut self.session.seen).await?.receipt)
     }
 
-    async fn buy_gift(
-        &mut self,
-        source: GiftSource,
-        recipient: Option<&Recipient>,
-        total: Option<u64>,
-    ) -> Result<Receipt, Failure> {
+    async fn buy_gift(&mut self, source: GiftSource, recipient: &Recipient, total: u64) -> Result<Receipt, Failure> {
         let (shop, texts) = (self.shop, visitor::texts(self.request));
         let refuse = |refusal| match refusal {
             GiftRefusal::Failed(problem) => Failure::Temporary(problem),
@@ -303,7 +289,7 @@ impl CheckoutVisit<'_> {
         let (gift, marked) = give::load_gift(shop, texts, &source).await.map_err(refuse)?;
         let giver = self.session.buyer();
         let basket = Basket::single(source.item, Quantity::ONE);
-        let quote = shop.buying.checkout.confirm(&basket, recipient, total, &self.session.seen).await;
+        let quote = shop.buying.checkout.confirm(&basket, Some(recipient), Some(total), &self.session.seen).await;
         if quote.is_none() && gift.order_of(&shop.buying.checkout, &giver).await?.is_none() {
             return Err(Failure::NotAsSeen);
         }

@@ -77,13 +77,14 @@ impl Waits {
             .filter(|line| shown_date(form, line.item).is_some_and(|date| date != date_name(line.expectation)))
     }
 
-    /// Whether the form has shown other copies as coming later. One of an earlier release has no dates, and has shown neither.
+    /// Whether the form has shown other copies as coming later. A form without dates has shown no wait at all.
     pub(super) fn has_other_division(&self, form: &CheckoutForm) -> bool {
         !form.dates.is_empty() && !self.awaited.is_empty() && form.later != self.later_field()
     }
 
     pub(super) fn is_as_shown(&self, form: &CheckoutForm) -> bool {
-        self.new_dates(form).next().is_none() && !self.has_other_division(form)
+        let has_its_date = |line: &AwaitedLine| shown_date(form, line.item) == Some(&date_name(line.expectation));
+        self.awaited.iter().all(has_its_date) && !self.has_other_division(form)
     }
 }
 
