@@ -254,15 +254,15 @@ mod tests {
         let options = ImportOptions { name: "spring.csv".into(), ..ImportOptions::default() };
         let job = Job::new(Uuid::from_u128(1), options, "file".into(), 7);
         let status = Status { added: 3, recounted: 2, bad: 1, ..job.status() };
-        let did = "3 books added, 0 changed, 2 counted anew";
+        let did = "3 added, 0 changed, 2 recounted";
         for (final_phase, uncounted, expected) in [
-            (Phase::Done, 0, format!("Import of spring.csv: {did}, 1 bad rows left out.")),
-            (Phase::Cancelled, 0, format!("Import of spring.csv was cancelled: {did}, 1 bad rows left out.")),
+            (Phase::Done, 0, format!("Import of spring.csv: {did}, 1 skipped because of errors.")),
+            (Phase::Cancelled, 0, format!("Import of spring.csv was cancelled: {did}, 1 skipped because of errors.")),
             (
                 Phase::Stopped(Message::text("Why.")),
                 137,
                 format!(
-                    "Import of spring.csv stopped before its end: {did}, 137 could not be counted, 1 bad rows left out."
+                    "Import of spring.csv stopped early: {did}, 137 couldn’t be counted, 1 skipped because of errors."
                 ),
             ),
         ] {

@@ -87,9 +87,9 @@ mod tests {
         assert_eq!(
             [&notes[0], &notes[1], &notes[51]],
             [
-                "Book 53: 1 counted, 2 ordered, 0 for sale. Missing for orders: 1. Those orders will wait for the next copy.",
-                "Book 1: 3 counted, 2 ordered, 1 for sale.",
-                "Further books with ordered copies: 2.",
+                "Item 53: 1 counted, 2 ordered by customers, 0 for sale. You’re 1 short, so some orders will have to wait for more stock.",
+                "Item 1: 3 counted, 2 ordered by customers, 1 for sale.",
+                "Other books with copies ordered by customers: 2.",
             ]
         );
         assert_eq!((notes.len(), report.changed), (52, 1));

@@ -268,7 +268,7 @@ mod tests {
             Ok("feed/books.csv".into())
         );
         assert!(only(&["a.csv", "b.csv"]).expect_err("two").to_string().contains("2 files (a.csv, b.csv)"));
-        assert!(only(&["a.zip"]).expect_err("packed twice").to_string().contains("unpack it first"));
+        assert!(only(&["a.zip"]).expect_err("packed twice").to_string().contains("Unzip it first"));
         let _ = only(&["feed/"]).expect_err("none");
     }
 }

@@ -83,8 +83,8 @@ fn files_without_books_are_refused_with_the_cause() {
     for (content, expected) in [
         (&b""[..], "this file is empty"),
         (b" \r\n\r\n", "this file is empty"),
-        (b"%PDF-1.7", "this is a PDF"),
-        (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a text file"),
+        (b"%PDF-1.7", "imported from a PDF"),
+        (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "this type of file"),
         (&whole[..whole.len() / 2], "archive"),
         (&workbook()[..900], "archive"),
     ] {

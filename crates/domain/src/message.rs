@@ -1,86 +1,95 @@
 //! What catalogs tell staff about files, values and stock.
 //!
-//! `Display` gives the published English texts, for the command line and the API. `frontend/text/src/messages.rs` has the words
-//! of the desk.
+//! Each message has its English and German text here, because the commands and the API show it as well as the desk. Catalogs store
+//! the messages of recent imports, so a variant keeps its name and its fields.
 
 mod file;
 mod import;
 mod place;
 mod value;
+mod wording;
 
 pub use file::{ColumnError, FileError, ListNote, OnixError, ReadingNote, WorkbookError};
 pub use import::{BookKey, ImportError, RowRemark, StockRemark};
 pub use place::{FieldName, Position};
 pub use value::{CoverError, ValueError};
+pub(crate) use wording::messages;
+pub use wording::{Phrase, Reader, Wording};
 
-use serde::{Deserialize, Serialize};
+messages! {
+    /// An error or a remark. The variants with a box add the circumstances to another one.
+    pub enum Message {
+        Place(value: Position): en "{value}", de "{value}";
+        Field(value: FieldName): en "{value}", de "{value}";
+        File(value: FileError): en "{value}", de "{value}";
+        Workbook(value: WorkbookError): en "{value}", de "{value}";
+        Column(value: ColumnError): en "{value}", de "{value}";
+        Onix(value: OnixError): en "{value}", de "{value}";
+        Reading(value: ReadingNote): en "{value}", de "{value}";
+        List(value: ListNote): en "{value}", de "{value}";
+        Value(value: ValueError): en "{value}", de "{value}";
+        Row(value: RowRemark): en "{value}", de "{value}";
+        Import(value: ImportError): en "{value}", de "{value}";
+        Stock(value: StockRemark): en "{value}", de "{value}";
+        Cover(reason: CoverError):
+            en "This picture can’t be used as a cover: {reason}.",
+            de "Das Bild eignet sich nicht als Cover: {reason}.";
+        At(place: Position, reason: Box<Message>): en "{place}: {reason}", de "{place}: {reason}";
+        InField(place: Position, field: FieldName, reason: Box<Message>):
+            en "{place}, {field}: {reason}",
+            de "{place}, {field}: {reason}";
+        Named(field: FieldName, error: ValueError): en "{field} {error}", de "{field} {error}";
+        Quoted(text: String, reason: Box<Message>): en "{text:?}: {reason}", de "{text:?}: {reason}";
+        LeftOut(text: String, reason: Box<Message>):
+            en "{text:?} was left out: {reason}",
+            de "{text:?} wurde ausgelassen: {reason}";
+        TakenAs(text: String, part: String, reason: Box<Message>):
+            en "{text:?} was read as {part}: {reason}",
+            de "{text:?} wurde als {part} gelesen: {reason}";
+        DefaultPrice(reason: Box<Message>):
+            en "the price for new books: {reason}",
+            de "Der Preis für neue Bücher: {reason}";
+        ShopCountry(reason: Box<Message>): en "SHOP_COUNTRY: {reason}", de "SHOP_COUNTRY: {reason}";
+        AsExport(system: String, reason: Box<Message>):
+            en "read as an export from {system}: {reason}",
+            de "Gelesen als Export aus {system}: {reason}";
+        WithNote(reason: Box<Message>, note: ReadingNote): en "{reason}", command ". {note}", de "{reason}";
+        WorkbookUnreadable(reason: Box<Message>):
+            en "this workbook can’t be read: {reason}",
+            de "Diese Arbeitsmappe ist nicht lesbar: {reason}";
+        WorkbookTooLarge(reason: WorkbookError):
+            en "this workbook is too large: {reason}. Save the sheet that lists your books as a CSV file",
+            de "Diese Arbeitsmappe ist zu groß: {reason}. Speichern Sie das Blatt mit den Büchern als CSV";
+        AfterBytes(n: u64, error: Box<Message>): en "after {n} bytes: {error}", de "Nach {n} Bytes: {error}";
+        ReadingStopped(reason: Box<Message>, n: u64):
+            en "{reason}. Reading stopped after {n} records",
+            de "{reason}. Das Einlesen wurde nach {n} Datensätzen abgebrochen";
+        NothingImported(reason: Box<Message>):
+            en "{reason}. Nothing was imported",
+            de "{reason}. Nichts wurde importiert";
+        NotCompared(reason: Box<Message>):
+            en "The file couldn’t be compared with your catalogue: {reason}",
+            de "Die Datei ließ sich nicht mit Ihrem Katalog vergleichen: {reason}";
+        /// Any other text, such as the error of a library. It is not translated.
+        #[serde(untagged)]
+        Text(value: String): en "{value}", de "{value}";
+    }
+}
 
-/// An error or a remark. The variants with a box add the circumstances to another one.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum Message {
-    #[error("{0}")]
-    Place(Position),
-    #[error("{0}")]
-    Field(FieldName),
-    #[error(transparent)]
-    File(#[from] FileError),
-    #[error(transparent)]
-    Workbook(#[from] WorkbookError),
-    #[error(transparent)]
-    Column(#[from] ColumnError),
-    #[error(transparent)]
-    Onix(#[from] OnixError),
-    #[error(transparent)]
-    Reading(#[from] ReadingNote),
-    #[error(transparent)]
-    List(#[from] ListNote),
-    #[error(transparent)]
-    Value(#[from] ValueError),
-    #[error(transparent)]
-    Row(#[from] RowRemark),
-    #[error(transparent)]
-    Import(#[from] ImportError),
-    #[error(transparent)]
-    Stock(#[from] StockRemark),
-    #[error("This can't be used as a cover: {0}.")]
-    Cover(CoverError),
-    #[error("{0}: {1}")]
-    At(Position, Box<Message>),
-    #[error("{0}, {1}: {2}")]
-    InField(Position, FieldName, Box<Message>),
-    #[error("{0} {1}")]
-    Named(FieldName, ValueError),
-    #[error("{0:?}: {1}")]
-    Quoted(String, Box<Message>),
-    #[error("{0:?} was left out: {1}")]
-    LeftOut(String, Box<Message>),
-    #[error("{0:?} was taken as {1}: {2}")]
-    TakenAs(String, String, Box<Message>),
-    #[error("the price for new books: {0}")]
-    DefaultPrice(Box<Message>),
-    #[error("SHOP_COUNTRY: {0}")]
-    ShopCountry(Box<Message>),
-    #[error("as an export of {0}: {1}")]
-    AsExport(String, Box<Message>),
-    #[error("{0}. {1}")]
-    WithNote(Box<Message>, ReadingNote),
-    #[error("this workbook can't be read: {0}")]
-    WorkbookUnreadable(Box<Message>),
-    #[error("this workbook is too large: {0}. Save the sheet with the books as CSV")]
-    WorkbookTooLarge(WorkbookError),
-    #[error("after {0} bytes: {1}")]
-    AfterBytes(u64, Box<Message>),
-    #[error("{0}. Reading stopped after {1} records")]
-    ReadingStopped(Box<Message>, u64),
-    #[error("{0}. Nothing was imported")]
-    NothingImported(Box<Message>),
-    #[error("The file was not compared with the shop: {0}")]
-    NotCompared(Box<Message>),
-    /// The error of a library, or the message of an earlier release. It is not translated.
-    #[serde(untagged)]
-    #[error("{0}")]
-    Text(String),
+/// Implements `From` for the variants that only wrap a kind of message.
+macro_rules! from_kinds {
+    ($($variant:ident($kind:ident)),+) => {$(
+        impl From<$kind> for Message {
+            fn from(message: $kind) -> Self {
+                Self::$variant(message)
+            }
+        }
+    )+};
+}
+
+from_kinds! {
+    File(FileError), Workbook(WorkbookError), Column(ColumnError), Onix(OnixError), Reading(ReadingNote),
+    List(ListNote), Value(ValueError), Row(RowRemark), Import(ImportError), Stock(StockRemark)
 }
 
 impl Message {
@@ -110,5 +119,5 @@ impl Message {
 pub fn if_known<'de, D: serde::Deserializer<'de>, T: serde::de::DeserializeOwned>(
     from: D,
 ) -> Result<Option<T>, D::Error> {
-    Ok(serde_json::from_value(serde_json::Value::deserialize(from)?).ok())
+    Ok(serde_json::from_value(serde::Deserialize::deserialize(from)?).ok())
 }

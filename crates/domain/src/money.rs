@@ -227,7 +227,7 @@ mod tests {
     #[test]
     fn a_price_in_yen_is_whole() {
         let price = |text: &str| text.parse::<Money>().expect("a price");
-        let reason = "1234.56 has decimals, but JPY has none: the price must be a whole number";
+        let reason = "1234.56 has decimal places, but prices in JPY must be whole numbers";
         assert_eq!(check_price(price("1234.56"), "¥").map_err(|error| error.to_string()), Err(reason.into()));
         assert_eq!(check_price(price("1234.00"), "JPY"), Ok(()));
         assert_eq!(check_price(price("1234.56"), "€"), Ok(()));

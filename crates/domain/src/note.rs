@@ -3,146 +3,159 @@
 //! Journals store these values beside their English text, so a variant keeps its name and its fields.
 
 use crate::OperatorName;
-use serde::{Deserialize, Serialize};
+use crate::message::messages;
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum Note {
-    /// The name of the setting, and excerpts of its old and its new text.
-    #[error("Changed the setting {0}.")]
-    Setting(String, String, String),
-    #[error("Added the administrator {0}.")]
-    AdministratorAdded(OperatorName),
-    #[error("Added the seller {0}.")]
-    SellerAdded(OperatorName),
-    #[error("Changed the role of {0} to administrator.")]
-    MadeAdministrator(OperatorName),
-    #[error("Changed the role of {0} to seller.")]
-    MadeSeller(OperatorName),
-    #[error("Set a new password for {0}.")]
-    PasswordChanged(OperatorName),
-    #[error("Removed the account of {0}.")]
-    AccountRemoved(OperatorName),
-    #[error("Created the API token {0}, which reads orders.")]
-    ReaderTokenCreated(OperatorName),
-    #[error("Created the API token {0}, which sells.")]
-    SellerTokenCreated(OperatorName),
-    #[error("Created the API token {0}, which sells and corrects invoices.")]
-    AccountantTokenCreated(OperatorName),
-    #[error("Created the API token {0}, which also changes books and stock.")]
-    ManagerTokenCreated(OperatorName),
-    #[error("Revoked the API token {0}.")]
-    TokenRevoked(OperatorName),
-    #[error("Took over the API token {0}.")]
-    TokenTakenOver(OperatorName),
-    #[error("Erased the customer of order {0}.")]
-    CustomerErased(String),
-    #[error("Downloaded the personal data of order {0}.")]
-    CustomerExported(String),
-    #[error("The customer of order {0} erased their data.")]
-    ErasedByCustomer(String),
-    #[error("Downloaded the personal data of a customer's account.")]
-    MemberExported,
-    #[error("Deleted a customer's account.")]
-    MemberDeleted,
-    #[error("Downloaded the backup {0}.")]
-    BackupDownloaded(String),
-    #[error("Changed the page {0:?}.")]
-    PageChanged(String),
-    #[error("Published the page {0:?}.")]
-    PagePublished(String),
-    #[error("Made the page {0:?} a draft again.")]
-    PageUnpublished(String),
-    #[error("Deleted the page {0:?}.")]
-    PageDeleted(String),
-    #[error("Brought back the page {0:?}.")]
-    PageRestored(String),
-    #[error("Saved the discount code {0}.")]
-    CodeSaved(String),
-    #[error("Deleted the discount code {0}.")]
-    CodeDeleted(String),
-    /// The name of the category or page, and the percentage.
-    #[error("Saved a sale of {1}% for: {0}.")]
-    BulkSaleSaved(String, u8),
-    #[error("Ended the sales for: {0}.")]
-    BulkSaleEnded(String),
-    #[error("Undid a change of the sales for: {0}.")]
-    BulkSaleUndone(String),
-    #[error("Downloaded the mailing list. Addresses: {0}.")]
-    SubscribersDownloaded(usize),
-    #[error("Removed an address from the mailing list.")]
-    SubscriberRemoved,
-    #[error("Put a removed address back on the mailing list.")]
-    SubscriberRestored,
-    /// The name of the location.
-    #[error("Saved a token for the Square location {0}.")]
-    SquareLinked(String),
-    #[error("Switched off the link to Square.")]
-    SquareUnlinked,
-    /// The end of the card's code, and its value.
-    #[error("Issued the gift card ending in {0} for {1}.")]
-    CardIssued(String, String),
-    #[error("Moved the balance of the gift card ending in {0} to the new card ending in {1}.")]
-    CardReplaced(String, String),
-    #[error("Showed the code of the gift card ending in {0}.")]
-    CardShown(String),
-    #[error("Cancelled the gift card ending in {0}.")]
-    CardRevoked(String),
-    #[error("Gift cards imported: {0}.")]
-    CardsImported(usize),
-    #[error("Gave a discount on order {0}.")]
-    DiscountGiven(String),
-    #[error("Confirmed the date after a jump of the clock.")]
-    ClockConfirmed,
-    #[error("Dismissed the notice about the restore.")]
-    RestoreDismissed,
-    #[error("The data was restored from a backup. Order numbers continue after {0}.")]
-    Restored(String),
-    #[error("Sample books archived: {0}.")]
-    SamplesArchived(usize),
-    #[error("Sample books brought back: {0}.")]
-    SamplesBroughtBack(usize),
-    #[error("{0} counted, {1} ordered. Missing for orders: {2}.")]
-    Shortage(u64, u64, u64),
-    #[error("Layout of the carts {0}: {1} gets its part.")]
-    CartAdded(String, String),
-    #[error("Layout of the carts {0}: {1} is given up.")]
-    CartGivenUp(String, String),
-    #[error("Layout of the carts {0}: {1} gives its part to the others.")]
-    CartLeaving(String, String),
-    #[error("{0} began: {1} books.")]
-    ImportBegan(ImportName, u64),
-    #[error("{0} was undone. Books with their former values: {1}.")]
-    ImportUndone(ImportName, u64),
-    #[error("{0}: {1}")]
-    ImportEnded(ImportName, ImportTotals),
-    #[error("{0} was cancelled: {1}")]
-    ImportCancelled(ImportName, ImportTotals),
-    #[error("{0} stopped before its end: {1}")]
-    ImportStopped(ImportName, ImportTotals),
-    /// Only in stored notes: a release has recorded the form of a book as an import.
-    #[error("A book was entered in the form.")]
-    FormEntered,
-    #[error("The form was saved.")]
-    FormSaved,
-}
+messages! {
+    pub enum Note {
+        /// The name of the setting, and excerpts of its old and its new text.
+        Setting(name: String, was: String, now: String):
+            en "Changed the setting {name}.",
+            de "Einstellung {name} geändert.";
+        AdministratorAdded(name: OperatorName):
+            en "Added the administrator {name}.",
+            de "Konto für {name} angelegt (Administration).";
+        SellerAdded(name: OperatorName): en "Added the seller {name}.", de "Konto für {name} angelegt (Verkauf).";
+        MadeAdministrator(name: OperatorName):
+            en "Changed the role of {name} to administrator.",
+            de "Rolle von {name} geändert: Administration.";
+        MadeSeller(name: OperatorName):
+            en "Changed the role of {name} to seller.",
+            de "Rolle von {name} geändert: Verkauf.";
+        PasswordChanged(name: OperatorName):
+            en "Set a new password for {name}.",
+            de "Neues Passwort für {name} gesetzt.";
+        AccountRemoved(name: OperatorName): en "Removed the account of {name}.", de "Konto von {name} entfernt.";
+        ReaderTokenCreated(name: OperatorName):
+            en "Created the API token {name} (Read orders).",
+            de "API-Token {name} angelegt (Bestellungen lesen).";
+        SellerTokenCreated(name: OperatorName):
+            en "Created the API token {name} (Seller).",
+            de "API-Token {name} angelegt (Verkauf).";
+        AccountantTokenCreated(name: OperatorName):
+            en "Created the API token {name} (Seller with corrections).",
+            de "API-Token {name} angelegt (Verkauf mit Korrekturen).";
+        ManagerTokenCreated(name: OperatorName):
+            en "Created the API token {name} (Manager).",
+            de "API-Token {name} angelegt (Verwaltung).";
+        TokenRevoked(name: OperatorName): en "Revoked the API token {name}.", de "API-Token {name} widerrufen.";
+        TokenTakenOver(name: OperatorName): en "Took over the API token {name}.", de "API-Token {name} übernommen.";
+        CustomerErased(order: String):
+            en "Erased the customer’s details from order {order}.",
+            de "Kundendaten der Bestellung {order} gelöscht.";
+        CustomerExported(order: String):
+            en "Downloaded the personal data for order {order}.",
+            de "Personenbezogene Daten der Bestellung {order} heruntergeladen.";
+        ErasedByCustomer(order: String):
+            en "The customer erased their details from order {order}.",
+            de "Kundendaten der Bestellung {order} von der Kundin oder dem Kunden selbst gelöscht.";
+        MemberExported:
+            en "Downloaded the personal data for a customer account.",
+            de "Personenbezogene Daten eines Kundenkontos heruntergeladen.";
+        MemberDeleted: en "Deleted a customer account.", de "Ein Kundenkonto gelöscht.";
+        BackupDownloaded(name: String): en "Downloaded the backup {name}.", de "Sicherung {name} heruntergeladen.";
+        PageChanged(title: String): en "Edited the page {title:?}.", de "Seite {title:?} geändert.";
+        PagePublished(title: String): en "Published the page {title:?}.", de "Seite {title:?} veröffentlicht.";
+        PageUnpublished(title: String):
+            en "Unpublished the page {title:?}.",
+            de "Seite {title:?} auf Entwurf zurückgesetzt.";
+        PageDeleted(title: String): en "Deleted the page {title:?}.", de "Seite {title:?} gelöscht.";
+        PageRestored(title: String): en "Restored the page {title:?}.", de "Seite {title:?} wiederhergestellt.";
+        CodeSaved(code: String): en "Saved the discount code {code}.", de "Rabattcode {code} gespeichert.";
+        CodeDeleted(code: String): en "Deleted the discount code {code}.", de "Rabattcode {code} gelöscht.";
+        /// The name of the category or page, and the percentage.
+        BulkSaleSaved(books: String, percent: u8):
+            en "Saved a sale of {percent}% for: {books}.",
+            de "Angebot mit {percent} % Rabatt gespeichert für: {books}.";
+        BulkSaleEnded(books: String): en "Ended the sales for: {books}.", de "Angebote beendet für: {books}.";
+        BulkSaleUndone(books: String):
+            en "Undid a change of the sales for: {books}.",
+            de "Änderung der Angebote rückgängig gemacht für: {books}.";
+        SubscribersDownloaded(count: usize):
+            en "Downloaded the mailing list. Addresses: {count}.",
+            de "Verteiler heruntergeladen. Adressen: {count}.";
+        SubscriberRemoved:
+            en "Removed an address from the mailing list.",
+            de "Eine Adresse aus dem Verteiler entfernt.";
+        SubscriberRestored:
+            en "Put a removed address back on the mailing list.",
+            de "Eine entfernte Adresse wieder in den Verteiler aufgenommen.";
+        /// The name of the location.
+        SquareLinked(location: String):
+            en "Saved a token for the Square location {location}.",
+            de "Token für den Square-Standort {location} gespeichert.";
+        SquareUnlinked: en "Switched off the link to Square.", de "Verbindung zu Square ausgeschaltet.";
+        /// The end of the card's code, and its value.
+        CardIssued(ending: String, amount: String):
+            en "Issued the gift card ending in {ending} for {amount}.",
+            de "Gutschein mit der Endung {ending} über {amount} ausgestellt.";
+        CardReplaced(old: String, new: String):
+            en "Moved the balance of the gift card ending in {old} to the new card ending in {new}.",
+            de "Guthaben des Gutscheins mit der Endung {old} auf den neuen mit der Endung {new} übertragen.";
+        CardShown(ending: String):
+            en "Showed the code of the gift card ending in {ending}.",
+            de "Code des Gutscheins mit der Endung {ending} angezeigt.";
+        CardRevoked(ending: String):
+            en "Cancelled the gift card ending in {ending}.",
+            de "Gutschein mit der Endung {ending} storniert.";
+        CardsImported(count: usize): en "Gift cards imported: {count}.", de "Importierte Gutscheine: {count}.";
+        DiscountGiven(order: String):
+            en "Gave a discount on order {order}.",
+            de "Rabatt auf die Bestellung {order} gewährt.";
+        ClockConfirmed:
+            en "Confirmed the date after the server’s clock jumped.",
+            de "Datum nach einem Zeitsprung der Serveruhr bestätigt.";
+        RestoreDismissed:
+            en "Dismissed the notice about the restore.",
+            de "Hinweis zur Wiederherstellung ausgeblendet.";
+        Restored(number: String):
+            en "The data was restored from a backup. Order numbers continue after {number}.",
+            de "Die Daten wurden aus einer Sicherung wiederhergestellt. Die Bestellnummern gehen nach {number} weiter.";
+        SamplesArchived(n: usize): en "Sample books archived: {n}.", de "Beispielbücher archiviert: {n}.";
+        SamplesBroughtBack(n: usize): en "Sample books unarchived: {n}.", de "Beispielbücher wieder aufgenommen: {n}.";
+        Shortage(counted: u64, ordered: u64, missing: u64):
+            en "{counted} counted, {ordered} ordered by customers: {missing} short.",
+            de "{counted} gezählt, {ordered} bestellt. Fehlmenge für Bestellungen: {missing}.";
+        CartAdded(epoch: String, name: String):
+            en "The server {name} was added for baskets and lists.",
+            command " Layout: {epoch}.",
+            de "Der Server {name} wurde für Warenkörbe und Listen hinzugefügt.";
+        CartGivenUp(epoch: String, name: String):
+            en "The server {name} was removed without its data.",
+            command " Layout: {epoch}.",
+            de "Der Server {name} wurde ohne Datenübergabe entfernt.";
+        CartLeaving(epoch: String, name: String):
+            en "The server {name} is handing its baskets and lists over to the other servers.",
+            command " Layout: {epoch}.",
+            de "Der Server {name} gibt seine Warenkörbe und Listen an die anderen ab.";
+        ImportBegan(name: ImportName, n: u64): en "{name} started. Books: {n}.", de "{name} begonnen. Bücher: {n}.";
+        ImportUndone(name: ImportName, n: u64):
+            en "{name} was undone. Books restored to their previous values: {n}.",
+            de "{name} zurückgenommen. Auf die früheren Werte zurückgesetzte Bücher: {n}.";
+        ImportEnded(name: ImportName, result: ImportTotals): en "{name}: {result}", de "{name}: {result}";
+        ImportCancelled(name: ImportName, result: ImportTotals):
+            en "{name} was cancelled: {result}",
+            de "{name} abgebrochen: {result}";
+        ImportStopped(name: ImportName, result: ImportTotals):
+            en "{name} stopped early: {result}",
+            de "{name} vorzeitig beendet: {result}";
+        /// Only in stored notes: a release has recorded the form of a book as an import.
+        FormEntered: en "A book was added by hand.", de "Ein Buch wurde von Hand angelegt.";
+        FormSaved: en "The form was saved.", de "Das Formular wurde gespeichert.";
+    }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum ImportName {
-    #[error("Import of {0}")]
-    File(String),
-    #[error("Import")]
-    Nameless,
-}
+    pub enum ImportName {
+        File(file: String): en "Import of {file}", de "Import von {file}";
+        Nameless: en "Import", de "Import";
+    }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum ImportTotals {
-    #[error("{0} books added, {1} changed, {2} counted anew, {3} bad rows left out.")]
-    Complete(u64, u64, u64, u64),
-    #[error("{0} books added, {1} changed, {2} counted anew, {3} could not be counted, {4} bad rows left out.")]
-    PartlyCounted(u64, u64, u64, u64, u64),
+    pub enum ImportTotals {
+        Complete(added: u64, changed: u64, counted: u64, bad: u64):
+            en "{added} added, {changed} changed, {counted} recounted, {bad} skipped because of errors.",
+            de "{added} neu, {changed} geändert, {counted} neu gezählt, {bad} fehlerhafte Zeilen ausgelassen.";
+        PartlyCounted(added: u64, changed: u64, counted: u64, failed: u64, bad: u64):
+            en "{added} added, {changed} changed, {counted} recounted, {failed} couldn’t be counted, {bad} skipped because of errors.",
+            de "{added} neu, {changed} geändert, {counted} neu gezählt, {failed} nicht zählbar, {bad} fehlerhafte Zeilen ausgelassen.";
+    }
 }
 
 impl ImportName {

@@ -177,10 +177,10 @@ async fn the_last_administrator_stays_and_changes_of_access_are_listed() {
     let changes = service.desk.opens("/desk/changes.csv").await.text;
     let notes: Vec<&str> =
         changes.lines().rev().filter_map(|row| row.split_once(",note,,")?.1.split('.').next()).collect();
-    let erasure = format!("Erased the customer of order {}", order.short_number());
+    let erasure = format!("Erased the customer’s details from order {}", order.short_number());
     let expected = [
         "Added the administrator Bo",
-        "\"Created the API token Till, which sells",
+        "Created the API token Till (Seller)",
         "Added the administrator Cy",
         "Changed the role of Bo to seller",
         "Removed the account of Bo",

@@ -149,11 +149,11 @@ async fn a_wholesaler_s_list_is_in_no_journal_and_counts_for_a_week() {
     };
     assert_has(
         &output_text(&import(&service, &list("ja"), &["--supplier", "Exmaple"]).await),
-        &["no supplier", "Sample Press"],
+        &["don’t have a supplier", "Sample Press"],
     );
     assert_has(
         &output_text(&import(&service, &list("vergriffen"), FLAGS).await),
-        &["1 as temporarily unavailable, and 1 as discontinued"],
+        &["1 temporarily unavailable and 1 discontinued"],
     );
     visitor.wait_for_text("/books/5", &["No longer available"]).await;
     visitor.wait_for_text("/books/6", &["No date yet"]).await;
@@ -192,7 +192,7 @@ async fn a_list_reprices_no_special_copy_and_takes_no_used_one() {
     let list = format!("isbn,price,condition\n{LEDGER},12,new\n{COMMA},4,good\n{COMMA},13,new\n");
     assert_has(
         &output_text(&import(&service, &list, &["--supplier", "Sample Press"]).await),
-        &["stays as it is", "can only add new books"],
+        &["stays as it is", "only new books with an ISBN"],
     );
     service.shop.customer().wait_for_text("/topics/novels", &["€200.00", "€13.00"]).await;
 }
@@ -212,7 +212,7 @@ async fn the_command_asks_about_a_list_once_and_takes_files_of_changes() {
     import(whole, &[map[0], map[1], "--availability", "Lieferbarkeit=german"], 0, &["2 books added"]).await;
     let change = "9783161484100;Days;9,90;\n";
     import(change, &[], 1, &["--changes", "--allow-shrink"]).await;
-    import(change, &["--changes"], 0, &["1 as available"]).await;
+    import(change, &["--changes"], 0, &[": 1 available"]).await;
     let visitor = service.shop.customer();
     visitor.wait_for_text("/books/5", &["Days", "Expected by"]).await;
     visitor.wait_for_text("/books/6", &["Nights", "Expected by"]).await;

@@ -253,7 +253,7 @@ async fn import_fetches_covers_on_request_and_lists_failures() {
     assert_eq!(output.status.code(), Some(1), "{printed}");
     assert!(printed.contains("1 covers imported, 4 failed."), "{printed}");
     for expected in [
-        "not a PNG, JPEG or WebP image",
+        "isn’t a PNG, JPEG or WebP file",
         "127.0.0.1 is not a public address",
         "this is not a file",
         "../secret.png: use an address",

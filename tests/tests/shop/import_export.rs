@@ -234,7 +234,9 @@ async fn onix_import_updates_books_and_names_bad_records() {
     assert!(output_text(&again).contains("0 books added, 0 changed, 0 recounted"), "{again:?}");
     let pounds = import(&shop, &onix.replace("EUR", "GBP"), &[]).await;
     assert!(
-        !pounds.status.success() && output_text(&pounds).contains("none in EUR, only in GBP; --currency"),
+        !pounds.status.success()
+            && output_text(&pounds)
+                .contains("no price in EUR, only in GBP. To use that figure without converting it, add --currency GBP"),
         "{pounds:?}"
     );
 
@@ -245,7 +247,7 @@ async fn onix_import_updates_books_and_names_bad_records() {
     assert!(!refused.status.success() && output_text(&refused).contains("(bookend."), "{refused:?}");
     let (half, _) = onix.match_indices("<Price>").nth(15).expect("a price");
     let cut = import(&shop, &onix[..half], &["--skip-bad"]).await;
-    assert!(output_text(&cut).contains("cut off"), "{cut:?}");
+    assert!(output_text(&cut).contains("the file is incomplete"), "{cut:?}");
     assert_eq!(export(&shop, "catalogA").await, before);
     shop.wait_for_agreement(Duration::from_secs(5)).await;
 }
@@ -273,7 +275,7 @@ async fn a_file_changes_only_what_it_names_and_never_brings_back_sold_copies() {
     let (price, units, _) = after_import(&shop, "EAN;Preis\n9780306406157;13,50 €\n", &[], title).await;
     assert_eq!((price.as_str(), units.as_str()), ("13.50", "3"));
     let (_, units, output) = after_import(&shop, "isbn,units\n9780306406157,9\n", &["--count"], title).await;
-    assert!(units == "8" && output.contains("9 counted, 1 ordered, 8 for sale"), "{output}");
+    assert!(units == "8" && output.contains("9 counted, 1 ordered by customers, 8 for sale"), "{output}");
 
     let before = export(&shop, "catalogA").await;
     let other = "ID,SKU,Name,Price,Stock\n7,9780306406157,Wax Sun,1,1\n8,9780804429573,Tin Sun,2,2\n";

@@ -78,7 +78,7 @@ fn a_fixed_price_wins_and_a_later_one_is_named() {
     let options = ReadOptions { today: "2027-01-01".parse().ok(), ..ReadOptions::default() };
     let mut books = Books::read(message.as_bytes(), &options).expect("a message");
     assert_eq!(books.next().expect("a record").expect("a good one").fields.cost, "12".parse().ok());
-    assert_eq!(books.lost()[0].reason.to_string(), "14.00 applies from 2027-03-01: import the file again on that day");
+    assert_eq!(books.lost()[0].reason.to_string(), "14.00 applies from 2027-03-01. Import the file again on that day");
 }
 
 #[test]

@@ -145,7 +145,7 @@ fn entity_declarations_are_rejected_before_any_expansion() {
     let error = bad(laughs);
     assert!(error.contains("declares its own entities"), "{error}");
     let error = bad(&record("", "", "<TextContent><TextType>03</TextType><Text>&c;</Text></TextContent>", ""));
-    assert!(error.starts_with("record 1") && error.contains("&c; is not a valid character"), "{error}");
+    assert!(error.starts_with("record 1") && error.contains("&c; isn’t a recognised character"), "{error}");
     let file = r#"<!DOCTYPE ONIXMessage SYSTEM "file:///etc/passwd"><ONIXMessage release="3.0"/>"#;
     assert_eq!(read(file), []);
 }
@@ -166,7 +166,7 @@ fn a_bad_record_is_reported_and_the_next_one_is_read() {
     let wrong = SAMPLE.replace("978-0-306-40615-7", "978-0-306-40615-8");
     let rows = read(&wrong);
     let error = rows[0].as_ref().expect_err("a wrong check digit");
-    assert!(error.starts_with("record 1 (org.example.1), ISBN: \"978-0-306-40615-8\": the check digit"), "{error}");
+    assert!(error.starts_with("record 1 (org.example.1), ISBN: \"978-0-306-40615-8\": one of the digits"), "{error}");
     assert!(rows[1].is_ok());
     let price = "<Price><PriceAmount>5</PriceAmount><CurrencyCode>EUR</CurrencyCode></Price>";
     let numbered = |kind: &str, number: &str| {
@@ -211,9 +211,9 @@ fn only_prices_in_the_shops_or_the_requested_currency_are_used() {
     for (currency, price) in [(None, 650), (Some("eur"), 650), (Some("GBP"), 500)] {
         assert_eq!(cents("", &both, currency), Ok(Some(price)), "{currency:?}");
     }
-    assert!(cents("", &both, Some("USD")).expect_err("none").contains("none in USD, only in EUR and GBP"));
+    assert!(cents("", &both, Some("USD")).expect_err("none").contains("no price in USD, only in EUR and GBP"));
     let foreign = cents("", &both[..1], None).expect_err("pounds are no euros");
-    assert!(foreign.contains("none in EUR, only in GBP; --currency GBP"), "{foreign}");
+    assert!(foreign.contains("no price in EUR, only in GBP") && foreign.ends_with("--currency GBP"), "{foreign}");
 }
 
 #[test]
@@ -264,8 +264,8 @@ fn an_odd_date_is_reported_and_the_book_is_imported() {
     };
     let more = |more: &str| record("", "", "", "").replace("<CollateralDetail>", &format!("{more}<CollateralDetail>"));
     for (odd, published, warning) in [
-        (date("<Date dateformat=\"03\">20243</Date>"), Some("2024"), "\"20243\" was taken as 2024"),
-        (date("<DateFormat>02</DateFormat><Date>202405</Date>"), Some("2024"), "\"202405\" was taken as 2024"),
+        (date("<Date dateformat=\"03\">20243</Date>"), Some("2024"), "\"20243\" was read as 2024"),
+        (date("<DateFormat>02</DateFormat><Date>202405</Date>"), Some("2024"), "\"202405\" was read as 2024"),
         (date("<Date dateformat=\"12\">when it is done</Date>"), None, "\"when it is done\" was left out"),
     ] {
         let file = more(&odd);
@@ -290,7 +290,7 @@ fn a_huge_field_is_shortened_or_rejected_without_filling_the_memory() {
     let description = rows[0].as_ref().expect("a good record").fields.description.as_deref().expect("there is one");
     assert!(description.len() <= 4000 && description.ends_with("word …"), "{}", description.len());
     let error = bad(&text(9_000_000));
-    assert!(error.contains("larger than 4 MiB"), "{error}");
+    assert!(error.contains("over 4 MiB"), "{error}");
     let deep = record("", "", &"<Subject>".repeat(1000), "");
     assert!(bad(&deep).contains("nested too deeply"));
 }
@@ -356,14 +356,14 @@ fn the_price_is_that_for_consumers_in_this_country_today() {
     assert!(unsure.contains("SHOP_COUNTRY"), "{unsure}");
     let game =
         "<ProductIdentifier><ProductIDType>03</ProductIDType><IDValue>4006381333931</IDValue></ProductIdentifier>";
-    assert!(left_out(&record(game, "", "", ""), None).contains("does not identify a book"));
+    assert!(left_out(&record(game, "", "", ""), None).contains("isn’t the number of a book"));
     for (supply, expected) in [
-        (austria, "none for this shop's country"),
+        (austria, "missing for your shop’s country"),
         (price("05", "6.10", ""), "no current retail price"),
         (price("01", "20.00", ""), "excludes tax"),
         (price("02", "0.00", ""), "free of charge"),
         ("<UnpricedItemType>01</UnpricedItemType>".to_owned(), "free of charge"),
-        ("<UnpricedItemType>02</UnpricedItemType>".to_owned(), "no price yet"),
+        ("<UnpricedItemType>02</UnpricedItemType>".to_owned(), "doesn’t have a price yet"),
         ("<Stock><OnHand>1</OnHand></Stock>".to_owned(), "missing"),
     ] {
         let message = left_out(&record("", "", "", &supply), Some("DE"));
@@ -389,7 +389,7 @@ fn updates_have_only_what_has_changed_and_deletions_only_name_a_book() {
     assert!(left_out(&of_kind("89"), None).contains("test record"));
     assert!(bad(&of_kind("03")).contains("title: missing"));
     let pack = record("", "<ProductComposition>30</ProductComposition>", "", "");
-    assert!(left_out(&pack, None).contains("trade pack"));
+    assert!(left_out(&pack, None).contains("trade-only pack"));
 }
 
 #[test]
@@ -452,6 +452,6 @@ fn a_price_in_yen_is_whole_also_with_its_tax() {
         book.map(|book| book.fields.cost.map(domain::Money::cents)).map_err(|bad| bad.reason)
     };
     assert_eq!(read_price("01", "1122"), Ok(Some(123_400)));
-    let reason = "1234.56 has decimals, but JPY has none: the price must be a whole number";
+    let reason = "1234.56 has decimal places, but prices in JPY must be whole numbers";
     assert_eq!(read_price("02", "1234.56").map_err(|error| error.to_string()), Err(reason.into()));
 }

@@ -497,7 +497,7 @@ mod tests {
             assert_eq!(places(map, &header).len(), 3);
         }
         assert!(columns("", &["Code", "title"]).expect_err("no key").contains("--map 'isbn=…,title=title'"));
-        assert!(columns("", &["a", "b"]).expect_err("no header").contains("has to name the columns"));
+        assert!(columns("", &["a", "b"]).expect_err("no header").contains("must contain column headings"));
     }
 
     #[test]
@@ -506,8 +506,8 @@ mod tests {
             let _ = wrong.parse::<Mapping>().expect_err(wrong);
         }
         assert!(columns("price=Preis,isbn=isbn", &["isbn", "price"]).expect_err("missing").contains("\"Preis\""));
-        assert!(columns("", &["title", "price"]).expect_err("no key").contains("isbn, sku or id"));
-        assert!(columns("", &["isbn", "id"]).expect_err("nothing else").contains("says nothing"));
+        assert!(columns("", &["title", "price"]).expect_err("no key").contains("ISBN, SKU or id"));
+        assert!(columns("", &["isbn", "id"]).expect_err("nothing else").contains("no details to import"));
         assert!(columns("", &["isbn", "price", "Price"]).expect_err("twice").contains("appears twice"));
     }
 }

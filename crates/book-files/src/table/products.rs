@@ -254,7 +254,7 @@ mod tests {
             kim,Kim,Novels,Condition,New,9780306406157,9,active\nkim,,,,Used,9780306406157,4,\n\
             cup,Cup,Gifts,Colour,Red,036000291452,5,active\ncup,,,,Blue,,5,\n\
             pen,Pen,Gifts,Colour,Red,,1,draft\npen,,,,Blue,,1,\n";
-        let draft = "\"Pen\" was not on sale in the other shop (Status: draft)";
+        let draft = "\"Pen\" wasn’t on sale in your old shop (Status: draft)";
         assert_eq!(
             read(file),
             [
@@ -282,7 +282,7 @@ mod tests {
             3,variable,Pen,-1,,,,\n4,variation,Pen - Red,1,,2,,id:3\n";
         let lines = read(file);
         assert_eq!(lines[0], "woocommerce-2|Map - A2|Land, Sea|");
-        assert_eq!(lines[3], "\"Pen - Red\" was not on sale in the other shop (Published: -1)");
+        assert_eq!(lines[3], "\"Pen - Red\" wasn’t on sale in your old shop (Published: -1)");
     }
 
     #[test]
@@ -319,9 +319,9 @@ mod tests {
             read(file),
             [
                 "woocommerce-1|With a recording|Books / Music|",
-                "\"File\" is a download or a service, which the shop can't deliver",
+                "\"File\" is a download or a service, which the shop can’t deliver",
                 "\"Link\" is only a link to another shop",
-                "\"Soon\" was not on sale in the other shop (Published: 2)"
+                "\"Soon\" wasn’t on sale in your old shop (Published: 2)"
             ]
         );
     }

@@ -84,8 +84,8 @@ fn a_file_has_only_what_is_in_it() {
 fn rows_are_filled_and_empty_ones_ignored() {
     let books = good("isbn,title,price,units,\n\n9780306406157,A,1\n,,,,\n9780804429573,B,2,3,,\n");
     assert_eq!(books.iter().map(|book| book.units).collect::<Vec<_>>(), [None, Some(3)]);
-    assert!(wrong("isbn,title,price\n9780306406157,A,1,2\n").contains("4 fields where the first line names 3"));
-    assert!(wrong("isbn,title,price\n9780306406157,A").contains("cut off"));
+    assert!(wrong("isbn,title,price\n9780306406157,A,1,2\n").contains("4 fields, but the first line has 3"));
+    assert!(wrong("isbn,title,price\n9780306406157,A").contains("incomplete"));
 }
 
 #[test]
@@ -109,9 +109,9 @@ fn each_error_names_its_line_and_column() {
         ("1,T,,,,t,1.005,1,,,,,", "line 3, column 7 (price)"),
         ("1,T,,,,t,,1,,,,,", "line 3, column 7 (price): is empty"),
         ("1,T,,,,t,1,-1,,,,,", "line 3, column 8 (units)"),
-        ("1,T,,,,t,1,1,9780306406158,,,,", "line 3, column 9 (isbn): \"9780306406158\": the check digit"),
-        ("1,T\u{7},,,,t,1,1,,,,,", "line 3, column 2 (title): has a control"),
-        (",T,,,,t,1,1,,,,,", "line 3, column 9 (isbn): a book needs"),
+        ("1,T,,,,t,1,1,9780306406158,,,,", "line 3, column 9 (isbn): \"9780306406158\": one of the digits"),
+        ("1,T\u{7},,,,t,1,1,,,,,", "line 3, column 2 (title): contains a control"),
+        (",T,,,,t,1,1,,,,,", "line 3, column 9 (isbn): each book needs"),
     ] {
         for end in ["\n", "\r\n"] {
             let error = wrong(&format!("{header}|5,\"Two\",,,,t,1,1,,,,,|{row}|").replace('|', end));
@@ -138,10 +138,13 @@ fn an_odd_optional_field_is_omitted_and_reported() {
 fn no_two_books_share_a_number_and_copies_of_one_add_up() {
     assert!(wrong("id,title,price\n1,A,1\n1,B,1\n").contains("earlier row"));
     let shared = wrong("id,title,price,isbn\n1,A,1,0306406152\n2,B,1,9780306406157\n");
-    assert!(shared.starts_with("line 3, column 4 (isbn): 9780306406157 is the ISBN of the book in line 2"), "{shared}");
+    assert!(
+        shared.starts_with("line 3, column 4 (isbn): 9780306406157 is also the ISBN of the book in line 2"),
+        "{shared}"
+    );
     let copies = read_as("isbn,title,price,units\n0306406152,A,4.50,1\n9780306406157,A,2.50,2\n", "");
     assert_eq!((copies.books.len(), copies.books[0].units), (1, Some(3)));
-    assert!(copies.left_out[0].contains("2 units are added"), "{:?}", copies.left_out);
+    assert!(copies.left_out[0].contains("2 copies are counted"), "{:?}", copies.left_out);
     assert_eq!(good("sku,isbn,title,price\nA-1,0306406152,A,4.50\nA-2,0306406152,A,2.50\n").len(), 2);
 }
 
@@ -201,7 +204,7 @@ fn year_0_is_unknown_and_two_digits_are_unclear() {
     let reason = "the century is unclear; write four digits, such as 1998 or 0098";
     let lost = [
         format!("line 2, column 3 (year): \"98\" was left out: {reason}"),
-        format!("line 5, column 3 (year): \"98\" was taken as 98: {reason}"),
+        format!("line 5, column 3 (year): \"98\" was read as 98: {reason}"),
     ];
     assert_eq!(read.lost, lost);
 }
@@ -288,7 +291,7 @@ fn exports_of_other_systems_are_recognised() {
     ] {
         let read = read_with(file, &ReadOptions { price: nine, ..ReadOptions::default() });
         assert!(read.bad.is_empty() && read.books.len() == number, "{system}: {:?}", read.bad);
-        assert_eq!(read.notes[0], format!("Read as an export of {system}"));
+        assert_eq!(read.notes[0], format!("Read as an export from {system}"));
         let FiledBook { id, fields, units, .. } = &read.books[0];
         assert_eq!((id, fields.title.as_deref(), fields.cost), (&None, Some("Wax Moon"), nine), "{system}");
         assert!(fields.isbn.is_some_and(|isbn| isbn.number() == 9_780_306_406_157) || fields.sku.is_some(), "{system}");
@@ -318,7 +321,7 @@ fn a_tax_class_is_a_name_and_an_empty_cell_changes_nothing() {
         let class = |book: &FiledBook| book.fields.tax_class.as_ref().map_or_default(ToString::to_string);
         assert_eq!(read.books.iter().map(class).collect::<Vec<_>>(), ["standard", "", "books", "toys", ""], "{column}");
         assert_eq!(read.lost.len(), 1, "{:?}", read.lost);
-        assert!(read.lost[0].contains("\"19 %\" was left out: a tax class must be one word"), "{:?}", read.lost);
+        assert!(read.lost[0].contains("\"19 %\" was left out: the tax class must be one word"), "{:?}", read.lost);
     }
 }
 
@@ -338,7 +341,7 @@ fn a_price_with_decimals_is_a_bad_row_in_a_shop_with_yen() {
     let Read { books, bad, .. } = read_with("sku,title,price\n1,A,1234\n2,B,1234.56\n3,C,1234.00\n", &reading);
     assert_eq!(books.len(), 2);
     let errors: Vec<_> = bad.iter().map(ToString::to_string).collect();
-    let reason = "1234.56 has decimals, but JPY has none: the price must be a whole number";
+    let reason = "1234.56 has decimal places, but prices in JPY must be whole numbers";
     assert_eq!(errors, [format!("line 3, column 3 (price): {reason}")]);
 
     let reading = ReadOptions { price: "1234.56".parse().ok(), ..reading };

@@ -171,9 +171,11 @@ mod tests {
             assert_eq!((taken.map_or_default(|date| date.to_string()).as_str(), warning.is_some()), (date_of, warns));
         }
         assert_eq!((year("-44"), year("c. 1998").0, year("long ago").0), ((Some(-44), None), Some(1998), None));
-        assert!(year("long ago").1.expect("told").to_string().starts_with("\"long ago\" was left out: a year must be"));
         assert!(
-            year("c. 1998").1.expect("told").to_string().starts_with("\"c. 1998\" was taken as 1998: a year must be")
+            year("long ago").1.expect("told").to_string().starts_with("\"long ago\" was left out: the year must be")
+        );
+        assert!(
+            year("c. 1998").1.expect("told").to_string().starts_with("\"c. 1998\" was read as 1998: the year must be")
         );
     }
 

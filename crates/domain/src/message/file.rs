@@ -1,279 +1,333 @@
 //! Messages about a file of books as a whole.
 
-use super::FieldName;
+use super::{FieldName, messages};
 use crate::Money;
-use serde::{Deserialize, Serialize};
 
-/// Why a file, or the rest of it, can't be read.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum FileError {
-    #[error("this is a folder: choose a file in it")]
-    Folder,
-    #[error("this file was replaced while it was being read")]
-    Replaced,
-    #[error("this file is empty")]
-    Empty,
-    #[error("this is not a text file: use a CSV, Excel or ONIX file")]
-    NoText,
-    #[error(
-        "this file lists a till's sales, not your stock: import it with `bookend till-sales FILE`. If it does list your stock, remove its column of times"
-    )]
-    TillSales,
-    #[error("this is a PDF, which can't be imported: ask for a CSV, Excel or ONIX file")]
-    Pdf,
-    #[error("it can't be read: part of it is damaged")]
-    Damaged,
-    #[error("this archive can't be read: {0}")]
-    ArchiveUnreadable(String),
-    #[error("this archive is password-protected: unpack it first")]
-    ArchiveEncrypted,
-    #[error("the archive is damaged: {0}")]
-    ArchiveDamaged(String),
-    #[error("this archive has no files")]
-    ArchiveEmpty,
-    #[error("this archive contains another archive, {0}: unpack it first")]
-    NestedArchive(String),
-    #[error("this archive has {0} files ({1}): unpack it, and import them one by one")]
-    SeveralFiles(usize, String),
-    #[error("the encoding {0:?} is not known: use one such as utf-8, windows-1250, iso-8859-2 or macintosh")]
-    UnknownEncoding(String),
-    #[error(
-        "it contains a character that is not valid {0}: specify the file's encoding (--encoding, or \"More options\" at the desk)"
-    )]
-    WrongEncoding(String),
-    #[error("it ends in the middle of a character: it was cut off")]
-    CutInLetter,
-    #[error("the file ends in the middle of this row: it was cut off")]
-    CutInRow,
-    #[error("a book's record is larger than {0} MiB: something in it is not closed")]
-    BookTooLarge(u64),
-    #[error("a quote opens in this line and is never closed")]
-    OpenQuote,
-    #[error("a quote opens in line {0}, and there is more text after the next one: a quote is missing")]
-    MissingQuote(u64),
-}
+messages! {
+    /// Why a file, or the rest of it, can't be read.
+    pub enum FileError {
+        Folder: en "this is a folder. Choose a file inside it", de "Das ist ein Ordner: Wählen Sie eine Datei darin";
+        Replaced:
+            en "the file was replaced while it was being read",
+            de "Die Datei wurde ersetzt, während sie gelesen wurde";
+        Empty: en "this file is empty", de "Die Datei ist leer";
+        NoText:
+            en "this type of file can’t be imported. Use a CSV, Excel or ONIX file",
+            de "Dieser Dateityp lässt sich nicht importieren. Verwenden Sie eine CSV-, Excel- oder ONIX-Datei";
+        TillSales:
+            en "this file lists your till’s sales, not your stock. If it does list your stock, remove its column of times. Otherwise, import it",
+            desk " under “Till sales”",
+            command " with `bookend till-sales FILE`",
+            de "Diese Datei enthält die Verkäufe Ihrer Kasse und nicht Ihren Bestand. Sie gehört unter „Kassenverkäufe“. Enthält sie doch Ihren Bestand, entfernen Sie die Spalte mit den Uhrzeiten";
+        Pdf:
+            en "books can’t be imported from a PDF. Ask for a CSV, Excel or ONIX file",
+            de "Aus einem PDF lassen sich keine Bücher importieren. Bitten Sie um eine CSV-, Excel- oder ONIX-Datei";
+        Damaged: en "the file is damaged and can’t be read", de "Die Datei ist beschädigt und lässt sich nicht lesen";
+        ArchiveUnreadable(error: String):
+            en "this archive can’t be read: {error}",
+            de "Dieses Archiv ist nicht lesbar: {error}";
+        ArchiveEncrypted:
+            en "this archive is password-protected. Unzip it first",
+            de "Dieses Archiv ist passwortgeschützt. Entpacken Sie es zuerst";
+        ArchiveDamaged(error: String): en "the archive is damaged: {error}", de "Das Archiv ist beschädigt: {error}";
+        ArchiveEmpty: en "this archive is empty", de "Dieses Archiv enthält keine Dateien";
+        NestedArchive(name: String):
+            en "this archive contains another archive, {name}. Unzip it first",
+            de "Dieses Archiv enthält ein weiteres, {name}: Entpacken Sie es zuerst";
+        SeveralFiles(n: usize, names: String):
+            en "this archive contains {n} files ({names}). Unzip it and import them one at a time",
+            de "Dieses Archiv enthält {n} Dateien ({names}): Entpacken Sie es und importieren Sie sie einzeln";
+        UnknownEncoding(name: String):
+            en "the encoding {name:?} isn’t recognised. Choose one",
+            desk " from the list",
+            command " such as utf-8, windows-1250, iso-8859-2 or macintosh",
+            de "Der Zeichensatz {name:?} ist nicht bekannt: Wählen Sie einen aus der Liste";
+        WrongEncoding(name: String):
+            en "the file contains a character that isn’t valid in {name}. Choose the file’s encoding",
+            desk " under “More options”",
+            command " with --encoding",
+            de "Die Datei enthält ein Zeichen, das in {name} ungültig ist. Wählen Sie den Zeichensatz unter „Weitere Optionen“";
+        CutInLetter:
+            en "the file is incomplete: it ends in the middle of a character",
+            de "Die Datei ist unvollständig: Sie endet mitten in einem Zeichen";
+        CutInRow:
+            en "the file is incomplete: it ends in the middle of this row",
+            de "Die Datei ist unvollständig: Sie endet mitten in dieser Zeile";
+        BookTooLarge(n: u64):
+            en "the entry for one book is over {n} MiB. A closing quotation mark or tag is probably missing",
+            de "Der Eintrag für ein Buch ist größer als {n} MiB. Vermutlich fehlt ein schließendes Anführungszeichen oder Tag";
+        OpenQuote:
+            en "a quotation mark in this line is never closed",
+            de "Ein Anführungszeichen in dieser Zeile wird nie geschlossen";
+        MissingQuote(n: u64):
+            en "a quotation mark is missing: the quoted text that starts in line {n} carries on past the next quotation mark",
+            de "Ein Anführungszeichen fehlt: Der Text, der in Zeile {n} beginnt, geht nach dem nächsten Anführungszeichen weiter";
+    }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum WorkbookError {
-    #[error("the visible sheets of this workbook are empty")]
-    Empty,
-    #[error("this OpenDocument file is not a spreadsheet")]
-    NoSpreadsheet,
-    #[error("it is password-protected. Save it without a password")]
-    Encrypted,
-    #[error("it was cut off")]
-    CutOff,
-    #[error("its elements are nested too deeply")]
-    TooDeep,
-    #[error("it has an unknown entity")]
-    UnknownEntity,
-    #[error("its sheets span {0} cells")]
-    Span(usize),
-    #[error("its texts and styles need more than {0} MiB of memory")]
-    Memory(u64),
-    #[error("it unpacks to more than {0} GiB")]
-    UnpackedSize(u64),
-    #[error("it contains a text value of several MiB")]
-    LongText,
-    #[error("it contains a text value of more than 1 MiB")]
-    LongRecord,
-    #[error("it has a picture or another part of more than {0} MiB")]
-    LargePart(u64),
-    #[error("a sheet has more than {0} rows")]
-    Rows(u32),
-    #[error("it has more than {0} sheets")]
-    Sheets(usize),
-    #[error("row {0} has more than {1} KiB of text")]
-    LongRow(u64, usize),
-    #[error("it has more than {0} million cells")]
-    Cells(u64),
-    #[error("its cells have more than {0} GiB of text")]
-    TextSize(u64),
-}
+    pub enum WorkbookError {
+        Empty:
+            en "all visible sheets in this workbook are empty",
+            de "Die sichtbaren Blätter dieser Arbeitsmappe sind leer";
+        NoSpreadsheet: en "this OpenDocument file isn’t a spreadsheet", de "Diese OpenDocument-Datei ist keine Tabelle";
+        Encrypted:
+            en "it’s password-protected. Save it without a password",
+            de "Sie ist passwortgeschützt. Speichern Sie sie ohne Passwort";
+        CutOff: en "it’s incomplete", de "Sie ist unvollständig";
+        TooDeep: en "its elements are nested too deeply", de "Ihre Elemente sind zu tief verschachtelt";
+        UnknownEntity: en "it contains an unknown entity", de "Sie enthält eine unbekannte Entität";
+        Span(n: usize): en "its sheets span {n} cells", de "Ihre Blätter umfassen {n} Zellen";
+        Memory(n: u64):
+            en "its text and formatting need more than {n} MiB of memory",
+            de "Texte und Formate brauchen mehr als {n} MiB Speicher";
+        UnpackedSize(n: u64): en "it’s larger than {n} GiB when unpacked", de "Entpackt ist sie größer als {n} GiB";
+        LongText:
+            en "it contains a piece of text that’s several MiB long",
+            de "Sie enthält einen Text von mehreren MiB";
+        LongRecord:
+            en "it contains a piece of text that’s over 1 MiB long",
+            de "Sie enthält einen Text von mehr als 1 MiB";
+        LargePart(n: u64):
+            en "it contains a picture or other item larger than {n} MiB",
+            de "Sie enthält ein Bild oder einen anderen Teil von mehr als {n} MiB";
+        Rows(n: u32): en "a sheet has more than {n} rows", de "Ein Blatt hat mehr als {n} Zeilen";
+        Sheets(n: usize): en "it has more than {n} sheets", de "Sie hat mehr als {n} Blätter";
+        LongRow(line: u64, n: usize):
+            en "row {line} has more than {n} KiB of text",
+            de "Zeile {line} hat mehr als {n} KiB Text";
+        Cells(n: u64): en "it has more than {n} million cells", de "Sie hat mehr als {n} Millionen Zellen";
+        TextSize(n: u64): en "its cells have more than {n} GiB of text", de "Ihre Zellen haben mehr als {n} GiB Text";
+    }
 
-/// Why the header of a table, or an operator's mapping, leaves the columns unclear.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum ColumnError {
-    #[error("write it as title=Titel,price=Preis, or name a system: {0}")]
-    MappingSyntax(String),
-    #[error("{0:?} is not a known column; the known columns are {1}")]
-    UnknownField(String, String),
-    #[error("{0}= must be followed by the column's name in the file")]
-    MappingWithoutName(String),
-    #[error("{0} is mapped twice")]
-    MappedTwice(FieldName),
-    #[error("column {0} appears twice")]
-    Duplicate(String),
-    #[error("there is no column {0:?} to use as {1}")]
-    Missing(String, FieldName),
-    #[error("the file needs an isbn, sku or id column to identify its books")]
-    NoKey,
-    #[error("the file needs an isbn, sku or id column. If it is one of {0}, specify it: {1}")]
-    UnclearKey(String, String),
-    #[error("this file names books, but says nothing about them: it needs a title, a price or units")]
-    OnlyKeys,
-    #[error("--map must say what the id column contains: add id=id if the numbers are this shop's own")]
-    UnmappedId,
-    #[error("are the numbers in the id column this shop's own? If so, add {0}")]
-    UnclearId(String),
-    #[error("the first line has to name the columns, but it has the value {0}")]
-    ValueInHeader(String),
-    #[error("the first line has to name the columns; the known columns are {0}; it has {1}")]
-    NoHeader(String, String),
-    #[error("unknown columns: {0}. Map them to fields, as in {1}")]
-    Unknown(String, String),
-    #[error("unknown columns: {0}. If {1}: {2}")]
-    Guessed(String, String, String),
-    #[error("unknown columns: {0}. If {1}: {2}. To import only the others: {3}")]
-    GuessedOptional(String, String, String, String),
-}
+    /// Why the header of a table, or an operator's mapping, leaves the columns unclear.
+    pub enum ColumnError {
+        MappingSyntax(systems: String):
+            en "use the format title=Titel,price=Preis, or enter one of these systems: {systems}",
+            de "Verwenden Sie das Format title=Titel,price=Preis oder geben Sie eines dieser Systeme an: {systems}";
+        UnknownField(name: String, names: String):
+            en "{name:?} isn’t a recognised column. Use one of these: {names}",
+            de "{name:?} ist keine bekannte Spalte. Möglich sind: {names}";
+        MappingWithoutName(name: String):
+            en "after {name}=, add the name of that column in your file",
+            de "Nach {name}= fehlt der Name der Spalte in Ihrer Datei";
+        MappedTwice(field: FieldName):
+            en "{field} was chosen for two columns",
+            de "{field} ist zwei Spalten zugeordnet";
+        Duplicate(name: String): en "the column {name} appears twice", de "Die Spalte {name} kommt zweimal vor";
+        Missing(name: String, field: FieldName):
+            en "the file has no column called {name:?} to import as {field}",
+            de "Es gibt keine Spalte {name:?} (zugeordnet als {field})";
+        NoKey:
+            en "the file needs an ISBN, SKU or id column, so that its books can be identified",
+            de "Die Datei braucht eine Spalte mit der ISBN oder SKU, damit sich die Bücher zuordnen lassen";
+        UnclearKey(names: String, option: String):
+            en "the file needs an ISBN or SKU column. Columns found: {names}",
+            command ". If it is one of these, name it: {option}",
+            de "Die Datei braucht eine Spalte mit der ISBN oder SKU. Gefunden wurden: {names}";
+        OnlyKeys:
+            en "this file identifies books but has no details to import. Add a column for the title, price or copies",
+            de "Diese Datei enthält nur Nummern, aber keine Angaben zu den Büchern. Ergänzen Sie eine Spalte für Titel, Preis oder Bestand";
+        UnmappedId:
+            en "if the “id” column contains this shop’s item numbers, add id=id to",
+            desk " “Column names in the file” under “More options”",
+            command " --map",
+            de "Wenn die Spalte „id“ die Artikelnummern dieses Shops enthält, ergänzen Sie id=id unter „Weitere Optionen“ bei „Spaltennamen in der Datei“";
+        UnclearId(option: String):
+            en "if the “id” column contains this shop’s item numbers, add",
+            desk " id=id to “Column names in the file” under “More options”",
+            command " {option}",
+            de "Wenn die Spalte „id“ die Artikelnummern dieses Shops enthält, ergänzen Sie id=id unter „Weitere Optionen“ bei „Spaltennamen in der Datei“";
+        ValueInHeader(value: String):
+            en "the first line must contain the column headings, but it contains the value {value}",
+            de "In der ersten Zeile müssen die Spaltenüberschriften stehen, sie enthält aber den Wert {value}";
+        NoHeader(known: String, names: String):
+            en "the first line must contain column headings such as ISBN, Title and Price, but it contains {names}",
+            command ". The known columns are {known}",
+            de "In der ersten Zeile müssen Spaltenüberschriften wie ISBN, Titel und Preis stehen, sie enthält aber {names}";
+        Unknown(names: String, option: String):
+            en "unrecognised columns: {names}",
+            desk ". Use the same headings as the example",
+            command ". Map them to fields, as in {option}",
+            de "Unbekannte Spalten: {names}. Benennen Sie sie wie im Beispiel";
+        Guessed(names: String, guess: String, option: String):
+            en "unrecognised columns: {names}",
+            desk ". Use the same headings as the example",
+            command ". If {guess}: {option}",
+            de "Unbekannte Spalten: {names}. Benennen Sie sie wie im Beispiel";
+        GuessedOptional(names: String, guess: String, option: String, without: String):
+            en "unrecognised columns: {names}",
+            desk ". Use the same headings as the example",
+            command ". If {guess}: {option}. To import only the others: {without}",
+            de "Unbekannte Spalten: {names}. Benennen Sie sie wie im Beispiel";
+    }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum OnixError {
-    #[error("{0} applies from {1}: import the file again on that day")]
-    LaterPrice(Money, String),
-    #[error("an XML declaration in the middle of the file")]
-    LateDeclaration,
-    #[error("this XML is not an ONIX message")]
-    OtherXml,
-    #[error("there is no ONIX message in this file")]
-    NoMessage,
-    #[error("the file ends before its message does: it was cut off")]
-    CutInMessage,
-    #[error("the file ends in the middle of this record: it was cut off")]
-    CutInRecord,
-    #[error("elements are nested too deeply")]
-    TooDeep,
-    #[error("&{0}; is not a valid character")]
-    UnknownEntity(String),
-    #[error("it declares its own entities, which are not supported")]
-    OwnEntities,
-    #[error("this is ONIX 2.1, which was retired in 2014: ask the sender for ONIX 3")]
-    Release2,
-    #[error("ONIX {0} is not supported, only ONIX 3")]
-    OtherRelease(String),
-    #[error("this is a test record")]
-    TestRecord,
-    #[error("the publisher does not allow it to be announced or ordered before {0}: import it again on that day")]
-    NotAnnounced(String),
-    #[error("the publisher does not offer it for sale in {0}")]
-    NoSalesRights(String),
-    #[error("this is a trade pack")]
-    TradePack,
-    #[error("the number {0} does not identify a book")]
-    NoBook(String),
-    #[error("missing (ProductIDType 15, 03 or 02), so the book can't be identified")]
-    NoIsbn,
-    #[error("missing")]
-    Missing,
-    #[error("it is free of charge")]
-    Free,
-    #[error("it has no price yet")]
-    NoPriceYet,
-    #[error("it is not sold separately")]
-    NotSoldSeparately,
-    #[error("the supplier only gives its price on request")]
-    PriceOnRequest,
-    #[error("there is none for this shop's country")]
-    OtherCountries,
-    #[error("there is no current retail price, only others such as trade prices")]
-    NoConsumerPrice,
-    #[error("it depends on the country: set SHOP_COUNTRY, or specify the country with --country")]
-    UnknownCountry,
-    #[error("it excludes tax, and the tax is missing")]
-    IncompleteTax,
-    #[error("it excludes tax, and the record does not state the tax")]
-    NoTax,
-    #[error("there is none in {0}, only in {1}; --currency {2} would use that amount unconverted")]
-    OtherCurrencies(String, String, String),
-    #[error(
-        "there is one in {0}, but the shop's currency is not known; --currency {1} would use that amount unconverted"
-    )]
-    UnknownCurrency(String, String),
-}
+    pub enum OnixError {
+        LaterPrice(price: Money, day: String):
+            en "{price} applies from {day}. Import the file again on that day",
+            de "{price} gilt ab {day}: Importieren Sie die Datei an diesem Tag noch einmal";
+        LateDeclaration:
+            en "there’s an XML declaration in the middle of the file",
+            de "Eine XML-Deklaration steht mitten in der Datei";
+        OtherXml: en "this XML is not an ONIX message", de "Dieses XML ist keine ONIX-Nachricht";
+        NoMessage: en "there is no ONIX message in this file", de "Diese Datei enthält keine ONIX-Nachricht";
+        CutInMessage:
+            en "the file is incomplete: it ends in the middle of the ONIX message",
+            de "Die Datei ist unvollständig: Sie endet mitten in der ONIX-Nachricht";
+        CutInRecord:
+            en "the file is incomplete: it ends in the middle of this record",
+            de "Die Datei ist unvollständig: Sie endet mitten in diesem Datensatz";
+        TooDeep: en "elements are nested too deeply", de "Elemente sind zu tief verschachtelt";
+        UnknownEntity(name: String):
+            en "&{name}; isn’t a recognised character",
+            de "&{name}; ist kein bekanntes Zeichen";
+        OwnEntities:
+            en "the file declares its own entities, which aren’t supported",
+            de "Die Datei deklariert eigene Entitäten. Das wird nicht unterstützt";
+        Release2:
+            en "this is ONIX 2.1, which was retired in 2014. Ask the sender for ONIX 3",
+            de "Das ist ONIX 2.1, das 2014 eingestellt wurde. Bitten Sie den Absender um ONIX 3";
+        OtherRelease(release: String):
+            en "ONIX {release} isn’t supported, only ONIX 3",
+            de "ONIX {release} wird nicht unterstützt, nur ONIX 3";
+        TestRecord: en "this is a test record", de "Das ist ein Testdatensatz";
+        NotAnnounced(day: String):
+            en "the publisher doesn’t allow this title to be announced or ordered before {day}. Import it again on that day",
+            de "Der Verlag erlaubt vor dem {day} weder die Ankündigung noch Bestellungen: Importieren Sie den Titel an diesem Tag noch einmal";
+        NoSalesRights(country: String):
+            en "the publisher does not offer it for sale in {country}",
+            de "Der Verlag bietet den Titel in {country} nicht zum Verkauf an";
+        TradePack: en "this is a trade-only pack", de "Das ist ein Paket für den Handel";
+        NoBook(number: String):
+            en "{number} isn’t the number of a book",
+            de "Die Nummer {number} gehört zu keinem Buch";
+        NoIsbn:
+            en "missing (ProductIDType 15, 03 or 02), so the book can’t be identified",
+            de "fehlt (ProductIDType 15, 03 oder 02), daher lässt sich das Buch nicht zuordnen";
+        Missing: en "missing", de "fehlt";
+        Free: en "the book is free of charge", de "Das Buch ist kostenlos";
+        NoPriceYet: en "the book doesn’t have a price yet", de "Das Buch hat noch keinen Preis";
+        NotSoldSeparately: en "the book isn’t sold separately", de "Das Buch wird nicht einzeln verkauft";
+        PriceOnRequest:
+            en "the supplier only gives the price on request",
+            de "Der Lieferant nennt den Preis auf Anfrage";
+        OtherCountries: en "missing for your shop’s country", de "fehlt für das Land dieses Shops";
+        NoConsumerPrice:
+            en "there’s no current retail price, only other prices such as the trade price",
+            de "Es gibt keinen aktuellen Ladenpreis, nur andere Preise wie den Einkaufspreis";
+        UnknownCountry:
+            en "this depends on the country",
+            desk ". Choose your shop’s country under Settings",
+            command ". Set SHOP_COUNTRY, or add --country",
+            de "hängt vom Land ab: Wählen Sie das Land des Shops in den Einstellungen";
+        IncompleteTax:
+            en "the price excludes tax, and the tax is missing",
+            de "ist ein Nettopreis, und die Steuer fehlt";
+        NoTax:
+            en "the price excludes tax, and the record doesn’t say how much tax to add",
+            de "ist ein Nettopreis, und der Datensatz enthält keine Steuerangabe";
+        OtherCurrencies(ours: String, others: String, code: String):
+            en "there’s no price in {ours}, only in {others}. To use that figure without converting it",
+            desk ", enter {code} as the currency under “More options”",
+            command ", add --currency {code}",
+            de "ist nicht in {ours} angegeben, nur in {others}. Um den Betrag ohne Umrechnung zu übernehmen, tragen Sie unter „Weitere Optionen“ die Währung {code} ein";
+        UnknownCurrency(others: String, code: String):
+            en "the price is in {others}, and your shop’s currency isn’t known. To use that figure without converting it",
+            desk ", enter {code} as the currency under “More options”",
+            command ", add --currency {code}",
+            de "ist in {others} angegeben, und die Währung des Shops ist nicht bekannt. Um den Betrag ohne Umrechnung zu übernehmen, tragen Sie unter „Weitere Optionen“ die Währung {code} ein";
+    }
 
-/// How a file was read, and what was ignored.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum ReadingNote {
-    #[error("Pictures listed in the file but not imported: {0}. `bookend catalog import --covers` imports them")]
-    PicturesNotImported(u64),
-    #[error("Covers given as web addresses in the file: {0}. You can fetch them after the import")]
-    CoversOnline(u64),
-    #[error("Read as an export of {0}")]
-    Export(String),
-    #[error("Only the sheet {0:?} was read, not {1}")]
-    Sheet(String, String),
-    #[error("Only the sheet {0:?} was read, not {1} or {2} more")]
-    SheetAmongMany(String, String, usize),
-    #[error(
-        "Read as {0}. If any characters look wrong, specify the file's encoding (--encoding, or \"More options\" at the desk)"
-    )]
-    Encoding(String),
-    #[error("Characters that were not UTF-8 and were read as Windows-1252: {0}")]
-    RepairedLetters(u64),
-    #[error("Columns not imported: {0}")]
-    IgnoredColumns(String),
-    #[error("Cells in columns without a name were not imported; the first is in line {0}")]
-    StrayCells(u64),
-    #[error(
-        "Pictures in the archive that match no row: {0}, such as {1:?}. Name each after its ISBN, or list it in a cover column"
-    )]
-    UnusedPictures(usize, String),
-    #[error("{0} covers imported, {1} not imported.")]
-    CoversImported(u64, u64),
-    #[error(
-        "New items with no ISBN or tax class, which are taxed as books: {0}. Set a tax class for any that are not books"
-    )]
-    TaxedAsBooks(u64),
-    #[error("New items with no ISBN or author that count as books: {0}. If they are other goods, add --goods")]
-    WithoutIsbn(u64),
-    #[error(
-        "Used variants added alongside a stocked book: {0}. If an earlier import added them to that book's copies, import this file as a stock count"
-    )]
-    UsedBesideStock(u64),
-    #[error("Used copies that cost far more than the new book: {0}")]
-    FarAboveNew(u64),
-    #[error(
-        "The supply column names suppliers that the shop does not have: {0}. Customers can't order these books until you add the supplier under Settings"
-    )]
-    UnknownSuppliers(String),
-    #[error(
-        "New books without a quantity, which will be sold out: {0}. To give them copies, import a stock count with --count (from Shopify: its inventory file)"
-    )]
-    WithoutQuantity(u64),
-    #[error("Used or single copies without a quantity, which get one copy each: {0}")]
-    OneCopyEach(u64),
-    #[error("New books with a price of zero, which customers can order for free: {0}")]
-    FreeBooks(u64),
-}
+    /// How a file was read, and what was ignored.
+    pub enum ReadingNote {
+        PicturesNotImported(n: u64):
+            en "Pictures listed in the file but not imported: {n}. To import them",
+            desk ", upload a zip file containing both the file and its pictures",
+            command ", run `bookend catalog import --covers`",
+            de "In der Datei aufgeführte, aber nicht importierte Bilder: {n}. Um sie zu importieren, laden Sie ein Zip-Archiv mit der Datei und den Bildern hoch";
+        CoversOnline(n: u64):
+            en "Covers that the file links to: {n}. You can fetch them after the import",
+            de "In der Datei verlinkte Cover: {n}. Sie können sie nach dem Import abrufen";
+        Export(system: String): en "Read as an export from {system}", de "Gelesen als Export aus {system}";
+        Sheet(name: String, others: String):
+            en "Only the sheet {name:?} was read, not {others}",
+            de "Gelesen wurde das Blatt {name:?}, nicht {others}";
+        SheetAmongMany(name: String, others: String, n: usize):
+            en "Only the sheet {name:?} was read, not {others} or {n} more",
+            de "Gelesen wurde das Blatt {name:?}, nicht {others} und {n} weitere";
+        Encoding(name: String):
+            en "Read as {name}. If characters look wrong, choose the file’s encoding",
+            desk " under “More options”",
+            command " with --encoding",
+            de "Gelesen als {name}. Falls Zeichen falsch dargestellt werden, wählen Sie den Zeichensatz unter „Weitere Optionen“";
+        RepairedLetters(n: u64):
+            en "Characters that weren’t valid UTF-8 and were read as Windows-1252: {n}",
+            de "Zeichen, die kein gültiges UTF-8 waren und als Windows-1252 gelesen wurden: {n}";
+        IgnoredColumns(names: String): en "Columns not imported: {names}", de "Nicht importierte Spalten: {names}";
+        StrayCells(n: u64):
+            en "Cells in columns with no heading weren’t imported. The first is in line {n}",
+            de "Zellen in Spalten ohne Überschrift wurden nicht importiert. Die erste steht in Zeile {n}";
+        UnusedPictures(n: usize, name: String):
+            en "Pictures in the archive that don’t match any row: {n}, such as {name:?}. Use the book’s ISBN as the file name, or list the picture in a “cover” column",
+            de "Bilder im Archiv, die zu keiner Zeile passen: {n}, etwa {name:?}. Benennen Sie jedes Bild nach der ISBN des Buchs oder tragen Sie es in einer Spalte „Cover“ ein";
+        CoversImported(n: u64, failed: u64):
+            en "Covers imported: {n}. Not imported: {failed}.",
+            de "Importierte Cover: {n}. Nicht importiert: {failed}.";
+        TaxedAsBooks(n: u64):
+            en "New items with no ISBN or tax class, which are taxed as books: {n}. Set a tax class for any that aren’t books",
+            de "Neue Artikel ohne ISBN und Steuerklasse, die wie Bücher besteuert werden: {n}. Weisen Sie anderen Waren die passende Steuerklasse zu";
+        WithoutIsbn(n: u64):
+            en "New items with no ISBN or author that count as books: {n}",
+            command ". If they are other goods, add --goods",
+            de "Neue Artikel ohne ISBN und Autor, die als Bücher gelten: {n}";
+        UsedBesideStock(n: u64):
+            en "Used variants added alongside a book you stock: {n}. If an earlier import included them in that book’s stock, import this file as a stock count",
+            de "Gebrauchte Varianten, die zusätzlich zu einem vorrätigen Buch angelegt werden: {n}. Hat ein früherer Import sie zu dessen Bestand gezählt, importieren Sie diese Datei als Inventur";
+        FarAboveNew(n: u64):
+            en "Used copies that cost far more than the new book: {n}",
+            de "Gebrauchte Exemplare, die weit mehr kosten als das neue Buch: {n}";
+        UnknownSuppliers(names: String):
+            en "The “supply” column lists suppliers you haven’t set up: {names}. Customers can’t order these books until you add the suppliers under Settings",
+            de "Die Spalte „supply“ enthält Lieferanten, die noch nicht angelegt sind: {names}. Diese Bücher sind erst bestellbar, wenn Sie die Lieferanten in den Einstellungen anlegen";
+        WithoutQuantity(n: u64):
+            en "New books without a quantity, which will be sold out: {n}. To give them copies, import a stock count afterwards",
+            command " with --count (from Shopify: its inventory file)",
+            de "Neue Bücher ohne Stückzahl, die als ausverkauft angelegt werden: {n}. Den Bestand können Sie danach als Inventur importieren";
+        OneCopyEach(n: u64):
+            en "Used or single copies without a quantity, which get one copy each: {n}",
+            de "Gebrauchte und andere Einzelstücke ohne Stückzahl, die mit je einem Exemplar angelegt werden: {n}";
+        FreeBooks(n: u64):
+            en "New books with a price of zero, which customers can order for free: {n}",
+            de "Neue Bücher mit dem Preis null, die Kunden kostenlos bestellen können: {n}";
+    }
 
-/// What the import of a supplier's list does, besides changing books.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum ListNote {
-    #[error("Of its titles, {0} lists {1} as available, {2} as temporarily unavailable, and {3} as discontinued.")]
-    Totals(String, u64, u64, u64),
-    #[error("Titles that are no longer on the list, so customers can't order them from it: {0}.")]
-    Dropped(u64),
-    #[error("Titles whose availability has changed since the last list: {0}.")]
-    Changed(u64),
-    #[error("Books that keep the title, author, topic or first day of sale that staff gave them: {0}.")]
-    Corrected(u64),
-    #[error(
-        "Books that keep the price that staff gave them: {0}. --list-prices replaces it, except for special copies."
-    )]
-    KeptPrices(u64),
-    #[error("{0:?} keeps its price of {1}. The list has {2}.")]
-    KeptPrice(String, Money, Money),
-    #[error("The file was read with the answers that were given for this supplier's last file with these columns.")]
-    Recalled,
-    #[error("The answers could not be saved with the supplier, so the next import will ask again.")]
-    NotRemembered,
-    #[error("The shop has no complete list from this supplier, so customers can order only the titles in this file.")]
-    NoWholeList,
+    /// What the import of a supplier's list does, besides changing books.
+    pub enum ListNote {
+        Totals(name: String, available: u64, missing: u64, gone: u64):
+            en "Titles listed by {name}: {available} available, {missing} temporarily unavailable and {gone} discontinued.",
+            de "{name} meldet {available} Titel als lieferbar, {missing} als zurzeit nicht lieferbar und {gone} als vergriffen.";
+        Dropped(n: u64):
+            en "Titles that are no longer on the list, so customers can’t order them from it: {n}.",
+            de "Titel, die nicht mehr in der Liste stehen und über sie nicht mehr bestellbar sind: {n}.";
+        Changed(n: u64):
+            en "Titles whose availability has changed since the last list: {n}.",
+            de "Titel, deren Lieferbarkeit sich seit der letzten Liste geändert hat: {n}.";
+        Corrected(n: u64):
+            en "Books that keep the title, author, category or on-sale date entered by your staff: {n}.",
+            de "Bücher, die Titel, Autor, Kategorie oder Erstverkaufstag so behalten, wie Ihr Team sie erfasst hat: {n}.";
+        KeptPrices(n: u64):
+            en "Books that keep the price set by your staff: {n}.",
+            command " --list-prices replaces it, except for special copies.",
+            de "Bücher, die den von Ihrem Team festgelegten Preis behalten: {n}.";
+        KeptPrice(title: String, own: Money, listed: Money):
+            en "{title:?} keeps your price of {own}. The list says {listed}.",
+            de "{title:?} behält Ihren Preis von {own}. In der Liste steht {listed}.";
+        Recalled:
+            en "This file has the same columns as an earlier file from this supplier, so your previous answers were used.",
+            de "Diese Datei hat dieselben Spalten wie eine frühere Datei dieses Lieferanten. Ihre letzten Antworten wurden deshalb übernommen.";
+        NotRemembered:
+            en "Your answers couldn’t be saved for this supplier, so you’ll be asked again next time.",
+            de "Ihre Antworten ließen sich für diesen Lieferanten nicht speichern. Beim nächsten Import werden Sie deshalb erneut gefragt.";
+        NoWholeList:
+            en "The shop doesn’t have a full list from this supplier, so customers can only order the titles in this file.",
+            de "Der Shop hat keine Gesamtliste dieses Lieferanten. Bestellbar sind deshalb nur die Titel dieser Datei.";
+    }
 }

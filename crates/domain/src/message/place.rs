@@ -1,5 +1,7 @@
 //! The places in a file that messages name.
 
+use super::{Reader, Wording};
+use crate::BookField;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -27,9 +29,20 @@ impl fmt::Display for Position {
     }
 }
 
+impl Wording for Position {
+    fn write(&self, reader: Reader, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Reader::GermanDesk(_) = reader else { return write!(to, "{self}") };
+        match self {
+            Self::Line(line) => write!(to, "Zeile {line}"),
+            Self::Record(number, name) if name.is_empty() => write!(to, "Datensatz {number}"),
+            Self::Record(number, name) => write!(to, "Datensatz {number} ({name})"),
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FieldName {
-    /// The name of a [`BookField`](crate::BookField), or of an element of ONIX.
+    /// The name of a [`BookField`], or of an element of ONIX.
     pub name: String,
     /// Its column in a table, from 1.
     pub column: Option<usize>,
@@ -50,6 +63,17 @@ impl fmt::Display for FieldName {
         match self.column {
             Some(column) => write!(to, "column {column} ({})", self.name),
             None => to.write_str(&self.name),
+        }
+    }
+}
+
+impl Wording for FieldName {
+    fn write(&self, reader: Reader, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Reader::GermanDesk(label_of) = reader else { return write!(to, "{self}") };
+        let label = BookField::from_name(&self.name).map_or(self.name.as_str(), |field| label_of(field));
+        match self.column {
+            Some(column) => write!(to, "Spalte {column} ({label})"),
+            None => to.write_str(label),
         }
     }
 }

@@ -68,7 +68,7 @@ async fn an_article_has_a_tax_class_that_its_sale_keeps() {
 
 #[tokio::test]
 async fn a_shop_with_yen_refuses_new_prices_with_decimals() {
-    const REASON: &str = "1234.56 has decimals, but JPY has none";
+    const REASON: &str = "1234.56 has decimal places, but prices in JPY must be whole numbers";
     let service = Service::start_with(Cluster::builder().catalogs(2)).await;
     let shop = &service.shop;
     shop.stop("frontend").await;

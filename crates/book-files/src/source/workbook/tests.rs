@@ -22,10 +22,10 @@ fn read(file: &[u8]) -> Vec<String> {
 }
 
 fn too_large(reason: &str) -> [String; 1] {
-    [format!("this workbook is too large: {reason}. Save the sheet with the books as CSV")]
+    [format!("this workbook is too large: {reason}. Save the sheet that lists your books as a CSV file")]
 }
 
-const NO_MEMORY: &str = "its texts and styles need more than 128 MiB of memory";
+const NO_MEMORY: &str = "its text and formatting need more than 128 MiB of memory";
 
 /// An Excel workbook with these sheets, each a name and its rows, and these further parts.
 fn xlsx(sheets: &[(&str, &str)], parts: &[(&str, &str)]) -> Vec<u8> {
@@ -125,7 +125,7 @@ fn the_sheet_with_the_books_is_read_and_named() {
     assert_eq!(read(&file), ["line 2: Emma 9.00", r#"Only the sheet "Books" was read, not "Read me", "Terms""#]);
 
     let unclear = xlsx(&[("Read me", &cover), ("Liste", &xlsx_row(&["Nr", "Werk"]))], &[]);
-    assert!(read(&unclear)[0].ends_with(r#"it has Nr, Werk. Only the sheet "Liste" was read, not "Read me""#));
+    assert!(read(&unclear)[0].ends_with(r#". Only the sheet "Liste" was read, not "Read me""#));
 }
 
 #[test]
@@ -158,7 +158,10 @@ fn a_price_that_is_formatted_in_another_currency_is_bad() {
     let row = |sku, style| xlsx_row(&[sku, "Emma", "48"]).replace("<c><v>48", &format!(r#"<c s="{style}"><v>48"#));
     let rows = xlsx_row(&["sku", "title", "price"]) + &row("A", 1) + &row("B", 2);
     let books = read(&xlsx(&[("S", &rows)], &[("xl/styles.xml", &styles)]));
-    assert!(books[0].contains("it is in $, and the shop sells in €") && books[1] == "line 3: Emma 48.00", "{books:?}");
+    assert!(
+        books[0].contains("the price is in $, but your shop sells in €") && books[1] == "line 3: Emma 48.00",
+        "{books:?}"
+    );
 }
 
 #[test]
@@ -171,8 +174,8 @@ fn far_cells_are_read_without_the_empty_ones_before() {
     ];
     let expected = [
         "line 2: Emma 9.00",
-        r#"line 1048573, column 3 (price): "sum": a price must be a number from 0 to 10000000 with at most two decimals"#,
-        "Cells in columns without a name were not imported; the first is in line 2",
+        r#"line 1048573, column 3 (price): "sum": the price must be a number from 0 to 10000000, with up to two decimal places"#,
+        "Cells in columns with no heading weren’t imported. The first is in line 2",
     ];
     assert_eq!(read(&ods(&ods_sheet("S", &rows.concat()))), expected);
 }
@@ -184,7 +187,7 @@ fn repeated_cells_are_limited_before_they_are_copied() {
         (ods_row(1_000_000, &ods_cell(1, &"x".repeat(30_000))), "its cells have more than 2 GiB of text"),
         (ods_row(1, &ods_cell(900, &"x".repeat(30_000))), "row 2 has more than 512 KiB of text"),
         (ods_row(2_000_000, &ods_cell(1, "x")), "a sheet has more than 1048576 rows"),
-        (ods_row(1, &ods_cell(1, &"x".repeat(5 << 20))), "it contains a text value of several MiB"),
+        (ods_row(1, &ods_cell(1, &"x".repeat(5 << 20))), "it contains a piece of text that’s several MiB long"),
     ] {
         assert_eq!(read(&ods(&ods_sheet("S", &row))), too_large(reason));
     }
@@ -200,9 +203,10 @@ fn a_cell_past_the_last_column_is_refused() {
 #[test]
 fn a_large_shared_text_is_not_copied_into_900_cells() {
     let rows = xlsx_row(&["#"; 900]);
-    for (bytes, reason) in
-        [(30_000, "row 1 has more than 512 KiB of text"), (5 << 20, "it contains a text value of several MiB")]
-    {
+    for (bytes, reason) in [
+        (30_000, "row 1 has more than 512 KiB of text"),
+        (5 << 20, "it contains a piece of text that’s several MiB long"),
+    ] {
         let file = xlsx(&[("S", &rows)], &[("xl/sharedStrings.xml", &shared(&"x".repeat(bytes)))]);
         assert_eq!(read(&file), too_large(reason));
     }
@@ -218,7 +222,7 @@ fn styles_are_measured_before_they_are_loaded() {
 #[test]
 fn a_binary_record_is_measured_before_it_is_loaded() {
     let file = zipped(&[("xl/workbook.bin", b""), ("xl/sharedStrings.bin", b"\x13\xff\xff\xff\x7f")]);
-    assert_eq!(read(&file), too_large("it contains a text value of more than 1 MiB"));
+    assert_eq!(read(&file), too_large("it contains a piece of text that’s over 1 MiB long"));
 }
 
 #[test]

@@ -54,13 +54,17 @@ fn import_name(text: &str) -> Option<ImportName> {
 }
 
 fn totals(text: &str) -> Option<ImportTotals> {
-    let numbers: Vec<u64> = text.split(' ').filter_map(|word| word.parse().ok()).collect();
-    let totals = match numbers[..] {
-        [added, changed, counted, bad] => ImportTotals::Complete(added, changed, counted, bad),
-        [added, changed, counted, failed, bad] => ImportTotals::PartlyCounted(added, changed, counted, failed, bad),
-        _ => return None,
-    };
-    (totals.to_string() == text).then_some(totals)
+    let numbers = |pattern| values(pattern, text)?.iter().map(|value| value.parse().ok()).collect::<Option<Vec<u64>>>();
+    let numbers = numbers("{} books added, {} changed, {} counted anew, {} bad rows left out.").or_else(|| {
+        numbers("{} books added, {} changed, {} counted anew, {} could not be counted, {} bad rows left out.")
+    })?;
+    match numbers[..] {
+        [added, changed, counted, bad] => Some(ImportTotals::Complete(added, changed, counted, bad)),
+        [added, changed, counted, failed, bad] => {
+            Some(ImportTotals::PartlyCounted(added, changed, counted, failed, bad))
+        }
+        _ => None,
+    }
 }
 
 #[cfg(test)]
@@ -68,23 +72,30 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stored_notes_keep_their_text() {
-        for text in [
-            "Downloaded the backup a.bookend.",
-            "Import began: 2 books.",
-            "Import of a: {}.csv began: 2 books.",
-            "Import of a: b.csv: 2 books added, 0 changed, 1 counted anew, 3 bad rows left out.",
-            "Import was cancelled: 2 books added, 0 changed, 1 counted anew, 4 could not be counted, 3 bad rows left out.",
-            "Import of a stopped before its end: 2 books added, 0 changed, 1 counted anew, 3 bad rows left out.",
-            "Sample books archived: 3.",
-            "Sample books brought back: 3.",
-            "1 counted, 3 ordered. Missing for orders: 2.",
-            "The data was restored from a backup. Order numbers continue after A17.",
-            "Layout of the carts 2: cartD gets its part.",
-            "Layout of the carts 2: cartD is given up.",
-            "Layout of the carts 2: cartD gives its part to the others.",
+    fn stored_texts_become_notes() {
+        let file = ImportName::new;
+        let complete = || ImportTotals::Complete(2, 0, 1, 3);
+        for (text, note) in [
+            ("Downloaded the backup a.bookend.", Note::BackupDownloaded("a.bookend".into())),
+            ("Import began: 2 books.", Note::ImportBegan(ImportName::Nameless, 2)),
+            ("Import of a: {}.csv began: 2 books.", Note::ImportBegan(file("a: {}.csv"), 2)),
+            (
+                "Import of a: b.csv: 2 books added, 0 changed, 1 counted anew, 3 bad rows left out.",
+                Note::ImportEnded(file("a: b.csv"), complete()),
+            ),
+            (
+                "Import was cancelled: 2 books added, 0 changed, 1 counted anew, 4 could not be counted, 3 bad rows left out.",
+                Note::ImportCancelled(ImportName::Nameless, ImportTotals::PartlyCounted(2, 0, 1, 4, 3)),
+            ),
+            (
+                "Import of a stopped before its end: 2 books added, 0 changed, 1 counted anew, 3 bad rows left out.",
+                Note::ImportStopped(file("a"), complete()),
+            ),
+            ("Sample books brought back: 3.", Note::SamplesBroughtBack(3)),
+            ("1 counted, 3 ordered. Missing for orders: 2.", Note::Shortage(1, 3, 2)),
+            ("Layout of the carts 2: cartD is given up.", Note::CartGivenUp("2".into(), "cartD".into())),
         ] {
-            assert_eq!(recognise(text).expect(text).to_string(), text);
+            assert_eq!(recognise(text), Some(note));
         }
         assert_eq!(
             recognise(r#"setting ["name","A","B"]"#),
