@@ -4,6 +4,7 @@ use crate::out::{say, warn};
 use crate::shell::quoted;
 use crate::shop::Shop;
 use cluster::{Roster, Tier};
+use domain::calendar::duration_text;
 use futures::future::join_all;
 use serve::Certificate;
 use std::path::Path;
@@ -107,7 +108,7 @@ fn alarm_lines(mut reports: Vec<AlarmReport>, now_ms: u64) -> Vec<String> {
     let line = |report: &AlarmReport| {
         let seconds = now_ms.saturating_sub(report.since_ms) / 1000;
         let rounded = if seconds < 60 { seconds } else { seconds - seconds % 60 };
-        format!("ALARM: {} (for {})", report.text, humantime::format_duration(Duration::from_secs(rounded)))
+        format!("ALARM: {} (for {})", report.text, duration_text(Duration::from_secs(rounded)))
     };
     reports.iter().map(line).collect()
 }

@@ -7,10 +7,11 @@ use crate::opener::Opener;
 use crate::out::say;
 use crate::shop::Shop;
 use crate::update::{self, UpdateArgs};
+use domain::calendar::timestamp;
 use launch::RestartDelay;
 use serve::clock;
 use serve::command_line::Fatal;
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 
 /// Interval for checking whether the shop was closed while it waits for PostgreSQL.
 const POLL: Duration = Duration::from_secs(1);
@@ -18,8 +19,7 @@ const POLL: Duration = Duration::from_secs(1);
 /// Starts the replicas after the machine has booted. It tries until they run or the shop is closed: the machine may get its
 /// address late, and PostgreSQL may start later still.
 pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
-    let now = UNIX_EPOCH + Duration::from_millis(clock::now_ms());
-    say(format_args!("The machine booted at {}.", humantime::format_rfc3339_seconds(now)));
+    say(format_args!("The machine booted at {:.0}.", timestamp(clock::now_ms())));
     let script = script_path(shop);
     let mut delay = RestartDelay::default();
     let mut reported = String::new();

@@ -23,6 +23,7 @@ use catalog::LaterSales;
 use clap::Args;
 use cluster::{ClusterId, Restore, Roster, Tier};
 use domain::MINUTE_MS;
+use domain::calendar::{duration_text, utc_text};
 use futures::future::join_all;
 use input::{Input, Summary};
 use load::{Loaded, Targets};
@@ -35,7 +36,7 @@ use serve::command_line::Fatal;
 use std::fs::{self, File};
 use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 use unfinished::{TentativeMark, set_flag};
 
 /// The file in the data directory with the backup's `env.cfg`, if the restored shop has another one.
@@ -360,18 +361,12 @@ fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) 
     }
 }
 
-/// Returns a time such as `2026-12-26 at 19:34:01 UTC`.
-pub(crate) fn time(at_ms: u64) -> String {
-    let time = humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_millis(at_ms)).to_string();
-    time.replace('T', " at ").replace('Z', " UTC")
-}
-
 /// Returns a time such as `2026-12-26 at 19:34:01 UTC, 3h 5m ago`.
 pub(crate) fn moment(at_ms: u64) -> String {
-    let time = time(at_ms);
+    let time = utc_text(at_ms);
     match clock::now_ms().checked_sub(at_ms) {
         Some(age_ms) if age_ms < MINUTE_MS => format!("{time}, less than a minute ago"),
-        Some(age_ms) => format!("{time}, {} ago", humantime::format_duration(Duration::from_mins(age_ms / MINUTE_MS))),
+        Some(age_ms) => format!("{time}, {} ago", duration_text(Duration::from_mins(age_ms / MINUTE_MS))),
         None => format!(
             "{time}, which is in the future. If the clock was wrong when it was made, another backup may be newer. \
              If this machine's clock is behind, correct it, or order numbers may be issued twice"

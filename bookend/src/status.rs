@@ -103,7 +103,7 @@ impl Shop {
             return (line("-", "-", state), false);
         };
         let uptime = self.state(member).await.map(|state| Duration::from_secs(state.uptime_ms / 1000));
-        let uptime = uptime.map_or_else(|_| "-".into(), |uptime| humantime::format_duration(uptime).to_string());
+        let uptime = uptime.map_or_else(|_| "-".into(), domain::calendar::duration_text);
         let reason = self.not_ready(member).await;
         let mut state = reason.as_ref().map_or_else(|| "ready".into(), |error| format!("not ready: {error}"));
         if !is_supervised {

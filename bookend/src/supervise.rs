@@ -5,6 +5,7 @@
 
 use crate::shop::{Shop, failed, failed_at};
 use cluster::ReplicaName;
+use domain::calendar::timestamp;
 use launch::{Program, RestartDelay, Signal, rotate_log, send_signal};
 use serve::clock;
 use serve::command_line::Fatal;
@@ -13,7 +14,7 @@ use std::fs::File;
 use std::os::fd::AsFd as _;
 use std::os::unix::process::CommandExt as _;
 use std::process::ExitStatus;
-use std::time::{Duration, Instant, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 use tokio::process::Child;
 use tokio::signal::unix::{Signal as Signals, SignalKind, signal};
 
@@ -151,7 +152,7 @@ fn detach() {
 
 /// Writes a line in the format of the replica's log, which is the output of this process.
 fn log(level: &str, message: &str) {
-    let time = humantime::format_rfc3339_millis(UNIX_EPOCH + Duration::from_millis(clock::now_ms())).to_string();
+    let time = format!("{:.3}", timestamp(clock::now_ms()));
     let line = serde_json::json!({
         "timestamp": time, "level": level, "message": message, "target": "bookend"
     });

@@ -1,5 +1,6 @@
 //! Turns the JSON lines of a log into lines for people. Pure.
 
+use domain::calendar::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::fmt::{self, Write as _};
@@ -54,7 +55,7 @@ pub(super) fn parse_step(name: &str, line: &str) -> Option<LogLine> {
 }
 
 fn describe(name: &str, JsonLine { timestamp, level, message, mut fields }: JsonLine) -> Option<LogLine> {
-    let time = humantime::parse_rfc3339(&timestamp).ok()?.duration_since(UNIX_EPOCH).ok()?;
+    let time = timestamp.parse::<Timestamp>().ok()?.as_duration().try_into().ok()?;
     fields.retain(|key, value| key != "target" && !(key == "replica" && value == name));
     let is_word = |text: &&str| !text.is_empty() && !text.contains([' ', '"']);
     let mut text = format!("{name:<9} {level:<5} {message}");
@@ -69,8 +70,8 @@ fn describe(name: &str, JsonLine { timestamp, level, message, mut fields }: Json
 
 impl fmt::Display for LogLine {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let time = humantime::format_rfc3339_millis(UNIX_EPOCH + self.time).to_string();
-        write!(to, "{} ", time.replace('T', " "))?;
+        let time = Timestamp::UNIX_EPOCH.checked_add(self.time).unwrap_or_default();
+        write!(to, "{} ", time.strftime("%F %T%.3fZ"))?;
         // A log can quote what a visitor typed, which must neither control the terminal nor begin a line.
         self.text.chars().try_for_each(|letter| {
             if letter.is_control() { write!(to, "{}", letter.escape_default()) } else { to.write_char(letter) }

@@ -7,10 +7,10 @@ use super::sent_chain::SentChain;
 use crate::back_up::{PARTS, Sources};
 use crate::data_checks::blocking;
 use crate::out::warn;
-use crate::restore::time;
 use crate::shell::quoted_path;
 use crate::shop::{Shop, failed};
 use cluster::{Roster, Secrets};
+use domain::calendar::utc_text;
 use offsite::records::Records;
 use offsite::{Failure, names};
 use replica::DataPlace;
@@ -40,7 +40,7 @@ impl Shop {
                  would sell the same copies, so don't open this one while the other is in use.\n\
                  If that restore was only a test, close it, delete everything with _{}_ in its name from the bucket's folder {}, \
                  and run `bookend up` again. Otherwise this server has old data.\n{}",
-                time(loss.file.chain.generation),
+                utc_text(loss.file.chain.generation),
                 loss.file.chain.generation,
                 names::folder(secrets.cluster),
                 shop.choices_after_loss(&roster)
@@ -49,7 +49,7 @@ impl Shop {
                 "the shop was not opened, because it has lost changes that are in its off-site copy of {}. This happens when a \
                  server is started from an old snapshot, or a database goes back to older data. The shop would sell copies and \
                  issue order and invoice numbers a second time.\n{}",
-                time(loss.file.at_ms),
+                utc_text(loss.file.at_ms),
                 shop.choices_after_loss(&roster)
             ))),
             Err(failure) => {

@@ -11,10 +11,10 @@ use crate::back_up::Sources;
 use crate::env_cfg_edits::without_keys;
 use crate::machine_files::MachineFiles;
 use crate::progress::share;
-use crate::restore::time;
 use crate::shop::{Shop, failed, failed_at};
 use backup::{BackupReader, BackupWriter, FileError, Header, Manifest, ManifestKey, Part, Recipients, Record};
 use cluster::{Roster, Secrets};
+use domain::calendar::utc_text;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use journal::Heads;
 use offsite::job::{Message, Outcome, Target};
@@ -205,7 +205,7 @@ impl Sender {
         match Doubts::read(&self.records, &self.secrets).settle(new, &self.records, open_sources)?.loss() {
             Some(loss) => Err(Failure::new(
                 Cause::LostChanges,
-                format!("the newest copy in the bucket is from {}", time(loss.file.at_ms)),
+                format!("the newest copy in the bucket is from {}", utc_text(loss.file.at_ms)),
             )),
             None => Ok(()),
         }

@@ -4,13 +4,14 @@
 
 use super::input::{Input, Piece, ReadError, Summary};
 use super::other_states::{self, OtherState, arguments_for, decrypt_manifest};
-use super::{RestoreArgs, moment, time};
+use super::{RestoreArgs, moment};
 use crate::offsite_copy::folder::Folder;
 use crate::out::{say, warn};
 use crate::progress::{Progress, share};
 use crate::shop::failed;
 use backup::{FileError, Header, PrivateKeys};
 use cluster::ClusterId;
+use domain::calendar::utc_text;
 use futures::{StreamExt as _, stream};
 use offsite::names::{self, FileHash, FileName, TEST_FILE};
 use offsite::{Bucket, Depth, Failure, RecoveryFile, chains};
@@ -215,7 +216,7 @@ impl Downloader {
                 let arguments = arguments_for(recovery_file, &end);
                 lines.push(format!(
                     "This file can restore the state of {}: bookend restore {arguments}",
-                    time(end.at_ms)
+                    utc_text(end.at_ms)
                 ));
             }
         }

@@ -3,7 +3,7 @@
 
 use super::history::is_left_out;
 use super::input::Summary;
-use super::{read_recovery_file, time};
+use super::read_recovery_file;
 use crate::offsite_copy::folder::{Folder, briefly, bucket_of_desk};
 use crate::out::warn;
 use crate::shell::quoted_path;
@@ -11,6 +11,7 @@ use crate::shop::Shop;
 use backup::directory::BackupDirectory;
 use backup::{BackupReader, Manifest, ManifestKey, Part, PrivateKeys};
 use cluster::{BucketSettings, ClusterId, Roster};
+use domain::calendar::utc_text;
 use offsite::names::FileName;
 use offsite::{Failure, chains};
 use std::cmp::Reverse;
@@ -38,7 +39,7 @@ pub(super) fn warn_of(mut states: Vec<OtherState>) {
         let command = arguments.map(|arguments| format!("bookend restore {arguments}"));
         let command =
             command.as_deref().unwrap_or("It can't be restored, because a file before it is missing or damaged.");
-        warn(format_args!("  {}: {description}\n      {command}", time(at_ms)));
+        warn(format_args!("  {}: {description}\n      {command}", utc_text(at_ms)));
     }
     warn(
         "To look at one, run its command with --rehearsal in an empty folder. To use one for the shop, move the data folder away \

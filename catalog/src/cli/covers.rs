@@ -5,6 +5,7 @@ use super::progress::Progress;
 use crate::covers::examined;
 use crate::imports::{Importer, is_address};
 use anstream::{eprintln, println};
+use domain::message::ReadingNote;
 use domain::{ItemId, OperatorName};
 use futures::future::join_all;
 use futures::{StreamExt as _, stream};
@@ -69,7 +70,7 @@ impl Covers {
     /// Prints the results, and returns the number of failures.
     pub(super) fn done(self) -> u64 {
         self.progress.done();
-        println!("{} covers imported, {} failed.", self.brought, self.failed);
+        println!("{}", ReadingNote::CoversImported(self.brought, self.failed));
         for reason in &self.shown {
             eprintln!("no cover: {reason}");
         }

@@ -2,12 +2,14 @@
 //!
 //! Images are not decompressed. The check walks the parts of the image to its end, which must be the end of the file, so it
 //! rejects truncated files and files with appended data. Only a JPEG file is cut at its end, because many cameras append data.
-//! Browsers are told the media type and not to guess another one
-//! (`nosniff`).
+//! Browsers are told the media type and not to guess another one (`nosniff`).
 
 use domain::Cover;
 use domain::cover::{Media, hash_of};
 use domain::message::CoverError;
+use img_parts::Bytes;
+use img_parts::jpeg::{Jpeg, markers};
+use img_parts::webp::{CHUNK_ANMF, CHUNK_VP8, CHUNK_VP8L, WebP};
 use stock::command::Image;
 
 /// Checks the bytes and returns them as a cover.
@@ -42,6 +44,8 @@ fn u32_at(bytes: &[u8], at: usize) -> Option<u32> {
 }
 
 /// Walks the chunks (length, name, content, checksum) from `IHDR` to `IEND` (PNG, third edition, 5.3 and 11.2).
+///
+/// `img-parts` would refuse a wrong checksum in any chunk, although browsers show such a file, and backups may contain one.
 fn png(bytes: &[u8]) -> Option<Sides> {
     let (mut at, mut sides, mut pixels) = (8, None, false);
     loop {
@@ -61,61 +65,16 @@ fn png(bytes: &[u8]) -> Option<Sides> {
     }
 }
 
-/// Walks the segments to the first scan; one of them has the size (ITU T.81, B.1 and B.2). The scans end with the file.
+/// Reads the segments up to the first scan. The scans end with the file.
 fn jpeg(bytes: &[u8]) -> Option<Sides> {
-    let (mut at, mut sides) = (2, None);
-    loop {
-        let (0xff, marker) = (*bytes.get(at)?, *bytes.get(at + 1)?) else { return None };
-        if marker == 0xff {
-            // Any marker may have an extra fill byte before it.
-            at += 1;
-            continue;
-        }
-        let length = usize::from(u16::from_be_bytes(*bytes.get(at + 2..)?.first_chunk()?));
-        let content = bytes.get(at + 4..at + 2 + length.max(2))?;
-        match marker {
-            // A frame header. C4, C8 and CC are other segments.
-            0xc0..=0xc3 | 0xc5..=0xc7 | 0xc9..=0xcb | 0xcd..=0xcf => {
-                let side = |at: usize| Some(u32::from(u16::from_be_bytes(*content.get(at..)?.first_chunk()?)));
-                sides = Some((side(3)?, side(1)?));
-            }
-            // The first scan. Its pixels follow, up to the end marker.
-            0xda => return sides,
-            // Markers without content, or an end marker before any pixels.
-            0x00 | 0x01 | 0xd0..=0xd9 => return None,
-            _ => (),
-        }
-        at += 2 + length.max(2);
-    }
+    let jpeg = Jpeg::from_bytes(Bytes::copy_from_slice(bytes)).ok()?;
+    jpeg.segment_by_marker(markers::SOS).and(jpeg.dimensions()).map(|(width, height)| (width.into(), height.into()))
 }
 
-/// Checks that the RIFF length is the file's length, and reads the size from the first chunk (RFC 9649, 2.4 to 2.7).
 fn webp(bytes: &[u8]) -> Option<Sides> {
-    let little = |at: usize| Some(u32::from_le_bytes(*bytes.get(at..)?.first_chunk()?));
-    let three = |at: usize| little(at).map(|number| number & 0xff_ffff);
-    if usize::try_from(little(4)?).ok()?.checked_add(8)? != bytes.len() {
-        return None;
-    }
-    let sides = match bytes.get(12..16)? {
-        b"VP8 " if bytes.get(23..26)? == b"\x9d\x01\x2a" => {
-            let both = little(26)?;
-            (both & 0x3fff, both >> 16 & 0x3fff)
-        }
-        b"VP8L" if *bytes.get(20)? == 0x2f => {
-            let both = little(21)?;
-            ((both & 0x3fff) + 1, (both >> 14 & 0x3fff) + 1)
-        }
-        b"VP8X" => (three(24)? + 1, three(26).and(three(27))? + 1),
-        _ => return None,
-    };
-    let (mut at, mut pixels) = (12, false);
-    while at < bytes.len() {
-        pixels |= matches!(bytes.get(at..at + 4)?, b"VP8 " | b"VP8L" | b"ANMF");
-        let length = usize::try_from(little(at + 4)?).ok()?;
-        // Chunks begin at even offsets.
-        at = at.checked_add(8)?.checked_add(length)?.checked_add(length % 2)?;
-    }
-    (pixels && at == bytes.len()).then_some(sides)
+    let webp = WebP::from_bytes(Bytes::copy_from_slice(bytes)).ok()?;
+    let has_pixels = [CHUNK_VP8, CHUNK_VP8L, CHUNK_ANMF].into_iter().any(|id| webp.has_chunk(id));
+    webp.dimensions().filter(|_| has_pixels && webp.len() as usize == bytes.len())
 }
 
 #[cfg(test)]
@@ -192,7 +151,7 @@ mod tests {
         assert_eq!(examined(vec![0; Cover::MAX_BYTES + 1]), Err(CoverError::TooLarge(Cover::MAX_BYTES >> 10)));
         assert_eq!(examined(a_png(4096, 4097)), Err(CoverError::Sides(Cover::MAX_SIDE.into())));
         assert_eq!(examined(a_png(u32::MAX, 1)), Err(CoverError::Sides(Cover::MAX_SIDE.into())));
-        assert_eq!(examined(a_jpeg(0, 1)), Err(CoverError::Sides(Cover::MAX_SIDE.into())));
+        assert_eq!(examined(a_jpeg(0, 1)), Err(CoverError::NotWhole));
         let svg = br#"<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>"#;
         for other in [&svg[..], b"GIF89a\x01\x00\x01\x00", b"%PDF-1.7", b"<html>", b"\0"] {
             assert_eq!(examined(other.to_vec()), Err(CoverError::OtherKind));

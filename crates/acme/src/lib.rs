@@ -12,12 +12,13 @@ use actix_web::HttpResponse;
 use actix_web::web::{self, ServiceConfig};
 use authority::Authority;
 use cluster::{AcmeSettings, Paths};
+use domain::calendar::utc_text;
 use files::Files;
 use schedule::{Advice, History};
 use serve::certificate::CHALLENGE_PREFIX;
 use serve::{Certificate, clock};
 use std::io;
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 
 /// Maximum time between two looks at the files. Another process may have changed them, or the clock may have been set.
 const CHECK_INTERVAL_MS: u64 = domain::MINUTE_MS;
@@ -90,12 +91,7 @@ impl Renewer {
         if history.renewal_ms(self.files.validity()) > now_ms {
             return None;
         }
-        let time = |at_ms: u64| {
-            humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_millis(at_ms.max(now_ms)))
-                .to_string()
-                .replace('T', " at ")
-                .replace('Z', " UTC")
-        };
+        let time = |at_ms: u64| utc_text(at_ms.max(now_ms));
         let (reason, by_hand) = if history.allowed_ms() > now_ms {
             (
                 history.failure.as_deref().unwrap_or("The shop has made too many certificate requests."),

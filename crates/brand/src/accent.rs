@@ -25,7 +25,7 @@ impl Rgb {
     }
 
     /// Returns the contrast ratio of two colours, from 1 to 21.
-    fn contrast(self, other: Self) -> f64 {
+    pub fn contrast(self, other: Self) -> f64 {
         let (one, other) = (self.luminance() + 0.05, other.luminance() + 0.05);
         one.max(other) / one.min(other)
     }

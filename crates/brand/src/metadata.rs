@@ -1,6 +1,12 @@
 //! Removes from a JPEG, PNG or WebP file all that is not needed to show it, such as where and when a photo was taken.
 //!
 //! The pixels are not decoded, so they lose nothing. A picture that has to be turned gets a new Exif block with only that tag.
+//!
+//! `img-parts` handles only WebP. In a JPEG file it keeps all that follows the first scan, where phones put further pictures with
+//! their location. It refuses a PNG file with a wrong checksum in any chunk, although browsers show that file.
+
+use img_parts::webp::{CHUNK_VP8X, WebP};
+use img_parts::{Bytes, ImageEXIF as _};
 
 /// The number of the Exif tag `Orientation`.
 const ORIENTATION: u16 = 0x0112;
@@ -14,9 +20,8 @@ const PNG_CHUNKS: [&[u8]; 14] = [
     b"fcTL", b"fdAT",
 ];
 const WEBP_CHUNKS: [&[u8]; 7] = [b"VP8X", b"VP8 ", b"VP8L", b"ALPH", b"ICCP", b"ANIM", b"ANMF"];
-/// The position of the flags in an extended WebP file, and those that announce metadata (RFC 9649, 2.7).
+/// The position of the flags in an extended WebP file, and the flag that announces XMP (RFC 9649, 2.7).
 const WEBP_FLAGS_AT: usize = 20;
-const WEBP_EXIF: u8 = 0x08;
 const WEBP_XMP: u8 = 0x04;
 
 /// Returns the file without its metadata; `None` if it is damaged or has another format.
@@ -86,28 +91,16 @@ fn strip_png(mut rest: &[u8]) -> Option<Vec<u8>> {
     Some(output)
 }
 
-fn strip_webp(mut rest: &[u8]) -> Option<Vec<u8>> {
-    let mut output = rest.split_off(..12)?.to_vec();
-    let is_extended = rest.starts_with(b"VP8X");
-    let mut removed_flags = WEBP_EXIF | WEBP_XMP;
-    while !rest.is_empty() {
-        let length = u32::from_le_bytes(*rest.get(4..)?.first_chunk()?) as usize;
-        let chunk = rest.split_off(..length.checked_add(8 + length % 2)?)?;
-        let name = &chunk[..4];
-        if WEBP_CHUNKS.contains(&name) {
-            output.extend(chunk);
-        } else if name == b"EXIF"
-            && let Some(exif) = only_orientation(&chunk[8..])
-        {
-            output.extend([name, &u32::try_from(exif.len()).ok()?.to_le_bytes(), &exif].concat());
-            removed_flags = WEBP_XMP;
-        }
-    }
+fn strip_webp(file: &[u8]) -> Option<Vec<u8>> {
+    let mut webp = WebP::from_bytes(Bytes::copy_from_slice(file)).ok()?;
+    let exif = webp.exif().and_then(|exif| only_orientation(&exif));
+    webp.chunks_mut().retain(|chunk| WEBP_CHUNKS.contains(&&chunk.id()[..]));
+    webp.set_exif(exif.map(Bytes::from));
+    let is_extended = webp.has_chunk(CHUNK_VP8X);
+    let mut output = webp.encoder().bytes().to_vec();
     if is_extended {
-        *output.get_mut(WEBP_FLAGS_AT)? &= !removed_flags;
+        *output.get_mut(WEBP_FLAGS_AT)? &= !WEBP_XMP;
     }
-    let length = u32::try_from(output.len() - 8).ok()?;
-    output[4..8].copy_from_slice(&length.to_le_bytes());
     Some(output)
 }
 
@@ -171,12 +164,15 @@ mod tests {
     }
 
     #[test]
-    fn a_webp_file_announces_no_removed_chunks() {
+    fn a_webp_file_keeps_and_announces_only_its_orientation() {
         let chunk = |name: &[u8], content: &[u8]| [name, &[length(content), 0, 0, 0], content].concat();
         let file = |flags: u8, metadata: &[u8]| {
-            chunk(b"RIFF", &[&b"WEBP"[..], &chunk(b"VP8X", &[flags, 0]), &chunk(b"VP8L", b"pixels"), metadata].concat())
+            let head = chunk(b"VP8X", &[flags, 0]);
+            chunk(b"RIFF", &[&b"WEBP"[..], &head, &chunk(b"VP8L", b"pixels"), metadata].concat())
         };
-        let metadata = [chunk(b"EXIF", PLACE), chunk(b"XMP ", PLACE)].concat();
-        assert_eq!(without_metadata(&file(0x1c, &metadata)), Some(file(0x10, b"")));
+        let metadata = [chunk(b"EXIF", &[TURNED, PLACE].concat()), chunk(b"XMP ", PLACE)].concat();
+        assert_eq!(without_metadata(&file(0x1c, &metadata)), Some(file(0x18, &chunk(b"EXIF", TURNED))));
+        let upright = without_metadata(&file(0x1c, &chunk(b"EXIF", PLACE)));
+        assert_eq!(upright, Some(chunk(b"RIFF", &[&b"WEBP"[..], &chunk(b"VP8L", b"pixels")].concat())));
     }
 }

@@ -198,7 +198,7 @@ impl UnattendedSettings {
     pub(crate) fn set(&mut self, key: &'static str, value: &str) -> Result<(), Mistake> {
         let invalid = |advice| Mistake::Invalid { key, value: excerpt(value), advice };
         let duration = || {
-            let duration = humantime::parse_duration(value).ok();
+            let duration = parse_duration(value).ok();
             let duration = duration.filter(|duration| (Duration::from_secs(1)..=MAX_DURATION).contains(duration));
             duration.ok_or_else(|| invalid("use a duration between a second and a year, such as 5m, 6h or 1d"))
         };
@@ -262,6 +262,11 @@ fn is_recipient(text: &str) -> bool {
     let classic = text.strip_prefix("age1").filter(|_| text.len() == RECIPIENT_LENGTH);
     let post_quantum = text.strip_prefix("age1pq1").filter(|_| text.len() > RECIPIENT_LENGTH);
     post_quantum.or(classic).is_some_and(is_bech32)
+}
+
+/// Reads a duration such as `6h` or `2 days`. Months and years are counted from a fixed day, because their lengths vary.
+fn parse_duration(text: &str) -> Result<Duration, jiff::Error> {
+    text.parse::<jiff::Span>()?.to_duration(jiff::civil::date(1970, 1, 1))?.try_into()
 }
 
 #[cfg(test)]

@@ -1,14 +1,15 @@
 //! Days in the shop's time zone. The database of zones is part of the program, because containers have none.
 
 use crate::NotValid;
-use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use jiff::{Span, SpanRound, Unit};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
+use std::time::Duration;
 
-pub use jiff::ZonedDateTime;
 pub use jiff::civil::{Date, Weekday};
+pub use jiff::{Timestamp, ZonedDateTime};
 
 /// A time zone by its name in the IANA database, such as `Europe/Berlin`. The default is UTC.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,11 +29,9 @@ impl Zone {
         names.filter(is_city).collect::<std::collections::BTreeSet<_>>().into_iter()
     }
 
-    /// The local time at a time in Unix milliseconds. A time after the year 9999 comes from a broken clock. It becomes 1970,
-    /// which is obviously wrong.
+    /// The local time at a time in Unix milliseconds.
     pub fn local_time(&self, ms: u64) -> ZonedDateTime {
-        let time = i64::try_from(ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());
-        time.unwrap_or(Timestamp::UNIX_EPOCH).to_zoned_datetime(self.0.clone())
+        timestamp(ms).to_zoned_datetime(self.0.clone())
     }
 
     /// The day of a time in Unix milliseconds.
@@ -94,6 +93,24 @@ impl From<Zone> for String {
     }
 }
 
+/// Converts Unix milliseconds. A time after the year 9999 comes from a broken clock. It becomes 1970, which is obviously wrong.
+///
+/// `{:.0}` writes the result as `2026-12-26T19:34:01Z`, and `{:.3}` adds the milliseconds.
+pub fn timestamp(ms: u64) -> Timestamp {
+    i64::try_from(ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok()).unwrap_or_default()
+}
+
+/// Writes Unix milliseconds for an operator: `2026-12-26 at 19:34:01 UTC`.
+pub fn utc_text(ms: u64) -> String {
+    timestamp(ms).strftime("%F at %T UTC").to_string()
+}
+
+/// Writes a duration for an operator: `2d 3h 5m`.
+pub fn duration_text(duration: Duration) -> String {
+    let in_days = SpanRound::new().largest(Unit::Day).days_are_24_hours();
+    format!("{:#}", Span::try_from(duration).and_then(|span| span.round(in_days)).unwrap_or_default())
+}
+
 /// Returns the day that is this many days later, or earlier.
 pub fn add_days(day: Date, days: i32) -> Date {
     day.saturating_add(jiff::SignedDuration::from_hours(i64::from(days) * 24))
@@ -128,6 +145,14 @@ mod tests {
         let berlin: Zone = "Europe/Berlin".parse().expect("a zone");
         assert_eq!(berlin.end_ms(day("2027-03-28")) - berlin.start_ms(day("2027-03-28")), 23 * 3_600_000);
         assert_eq!((berlin.start_ms(day("1900-01-01")), berlin.end_ms(Date::MAX)), (0, crate::range::LAST_MS));
+    }
+
+    #[test]
+    fn times_and_durations_are_written_for_operators() {
+        assert_eq!(utc_text(1_798_313_641_999), "2026-12-26 at 19:34:01 UTC");
+        assert_eq!(format!("{:.0}", timestamp(1_798_313_641_999)), "2026-12-26T19:34:01Z");
+        assert_eq!(format!("{:.3}", timestamp(u64::MAX)), "1970-01-01T00:00:00.000Z");
+        assert_eq!([0, 3065].map(Duration::from_mins).map(duration_text), ["0s", "2d 3h 5m"]);
     }
 
     #[test]

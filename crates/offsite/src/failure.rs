@@ -1,5 +1,6 @@
 //! Why a copy was not sent or read, and how that follows from the answer of a storage service. Pure.
 
+use roxmltree::Document;
 use serde::{Deserialize, Serialize};
 
 /// S3 refuses a signature whose time is 15 minutes off. A smaller difference is reported too, because the request has failed.
@@ -86,7 +87,10 @@ impl Failure {
 
     /// Explains an error response. `clock_offset_ms` is the difference between its date and this machine's clock.
     pub(crate) fn from_response(status: u16, body: &str, clock_offset_ms: u64) -> Self {
-        let (code, message) = (element(body, "Code"), element(body, "Message"));
+        // A service may send spaces first, to keep the connection open.
+        let document = Document::parse(body.trim_start()).ok();
+        let element = |name: &str| document.as_ref()?.descendants().find(|node| node.has_tag_name(name))?.text();
+        let [code, message] = ["Code", "Message"].map(|name| element(name).unwrap_or_default().trim());
         let is_about =
             |words: &[&str]| words.iter().any(|word| format!("{code} {message}").to_lowercase().contains(word));
         let is_limit = is_about(&["quota", "cap exceeded", "cap_exceeded", "capexceeded"]);
@@ -115,15 +119,10 @@ impl Failure {
     }
 }
 
-/// Whether a body is an error of S3, which can also come with status 200.
+/// Whether a body is an error of S3, which can also come with status 200. An error that is cut off must not pass for a success, so
+/// the body is not parsed.
 pub(crate) fn is_error(body: &str) -> bool {
-    (body.contains("<Error>") || body.contains("<Error ")) && !element(body, "Code").is_empty()
-}
-
-/// Returns the text of the first XML element with this name; empty if there is none.
-fn element<'a>(xml: &'a str, name: &str) -> &'a str {
-    let rest = xml.split_once(&format!("<{name}>")).map_or("", |(_, rest)| rest);
-    rest.split('<').next().unwrap_or_default().trim()
+    (body.contains("<Error>") || body.contains("<Error ")) && body.contains("<Code>")
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@
 //! request arrives after its sender has given up.
 
 use cluster::ClusterId;
-use jiff::Timestamp;
+use domain::calendar::timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
@@ -174,7 +174,7 @@ fn parse_hash(text: &str) -> Option<FileHash> {
 }
 
 fn format_time(at_ms: u64) -> String {
-    let time = i64::try_from(at_ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok()).unwrap_or_default();
+    let time = timestamp(at_ms);
     format!("{}.{:03}Z", time.strftime(TIME), at_ms % 1000)
 }
 

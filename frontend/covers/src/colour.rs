@@ -1,7 +1,9 @@
 //! Colours of covers: the same lightness for every hue, and text that is readable on all of them.
 //!
 //! Uses Oklch, in which equal lightness values look equally light. In HSL they do not. Source: Björn Ottosson, "A perceptual
-//! color space for image processing", 2020; contrast: WCAG 2.2, §1.4.3.
+//! color space for image processing", 2020.
+
+use brand::Rgb;
 
 /// The cloth of a cover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,71 +16,49 @@ pub(super) enum Cloth {
     Light,
 }
 
-/// The colours of a cover, as `#rrggbb`.
+/// The colours of a cover.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Palette {
     /// The background.
-    pub(super) cloth: String,
-    pub(super) ink: String,
+    pub(super) cloth: Rgb,
+    pub(super) ink: Rgb,
     /// The pattern and the frame.
-    pub(super) ornament: String,
+    pub(super) ornament: Rgb,
 }
 
 /// Minimum contrast between text and cloth. It exceeds the 4.5 of WCAG, because real screens show less contrast.
-const MIN_CONTRAST: f32 = 5.5;
+const MIN_CONTRAST: f64 = 5.5;
 
 impl Palette {
     /// Returns the colours for a hue in degrees.
     pub(super) fn from_hue(hue: u16, cloth: Cloth) -> Self {
         let (ink, mut lightness, chroma, step, ornament) = match cloth {
-            Cloth::Dark => (Rgb::from_oklch(0.96, 0.02, 85), 0.42, 0.085, -0.01, Rgb::from_oklch(0.72, 0.1, hue)),
-            Cloth::Night => (Rgb::from_oklch(0.93, 0.02, 85), 0.25, 0.06, -0.01, Rgb::from_oklch(0.62, 0.13, hue)),
-            Cloth::Light => (Rgb::from_oklch(0.27, 0.05, hue), 0.87, 0.045, 0.01, Rgb::from_oklch(0.62, 0.11, hue)),
+            Cloth::Dark => (from_oklch(0.96, 0.02, 85), 0.42, 0.085, -0.01, from_oklch(0.72, 0.1, hue)),
+            Cloth::Night => (from_oklch(0.93, 0.02, 85), 0.25, 0.06, -0.01, from_oklch(0.62, 0.13, hue)),
+            Cloth::Light => (from_oklch(0.27, 0.05, hue), 0.87, 0.045, 0.01, from_oklch(0.62, 0.11, hue)),
         };
-        let mut ground = Rgb::from_oklch(lightness, chroma, hue);
-        while contrast(ground, ink) < MIN_CONTRAST && (0.05..0.95).contains(&lightness) {
+        let mut ground = from_oklch(lightness, chroma, hue);
+        while ground.contrast(ink) < MIN_CONTRAST && (0.05..0.95).contains(&lightness) {
             lightness += step;
-            ground = Rgb::from_oklch(lightness, chroma, hue);
+            ground = from_oklch(lightness, chroma, hue);
         }
-        Self { cloth: ground.hex(), ink: ink.hex(), ornament: ornament.hex() }
+        Self { cloth: ground, ink, ornament }
     }
 }
 
-/// A colour in sRGB, each component from 0 to 255.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Rgb([u8; 3]);
-
-impl Rgb {
-    /// Converts an Oklch lightness (0 to 1), chroma and hue (degrees), clipped to the range of sRGB.
-    fn from_oklch(lightness: f32, chroma: f32, hue: u16) -> Self {
-        let angle = f32::from(hue).to_radians();
-        let (green_red, blue_yellow) = (chroma * angle.cos(), chroma * angle.sin());
-        let long = (lightness + 0.396_337_78 * green_red + 0.215_803_76 * blue_yellow).powi(3);
-        let medium = (lightness - 0.105_561_346 * green_red - 0.063_854_17 * blue_yellow).powi(3);
-        let short = (lightness - 0.089_484_18 * green_red - 1.291_485_5 * blue_yellow).powi(3);
-        Self(
-            [
-                4.076_741_7 * long - 3.307_711_6 * medium + 0.230_969_94 * short,
-                -1.268_438 * long + 2.609_757_4 * medium - 0.341_319_4 * short,
-                -0.004_196_086 * long - 0.703_418_6 * medium + 1.707_614_7 * short,
-            ]
-            .map(encoded),
-        )
-    }
-
-    fn hex(self) -> String {
-        let [red, green, blue] = self.0;
-        format!("#{red:02x}{green:02x}{blue:02x}")
-    }
-
-    /// Returns the relative luminance, 0 to 1.
-    fn luminance(self) -> f32 {
-        let [red, green, blue] = self.0.map(|part| {
-            let part = f32::from(part) / 255.0;
-            if part <= 0.040_45 { part / 12.92 } else { ((part + 0.055) / 1.055).powf(2.4) }
-        });
-        0.2126 * red + 0.7152 * green + 0.0722 * blue
-    }
+/// Converts an Oklch lightness (0 to 1), chroma and hue (degrees), clipped to the range of sRGB.
+fn from_oklch(lightness: f32, chroma: f32, hue: u16) -> Rgb {
+    let angle = f32::from(hue).to_radians();
+    let (green_red, blue_yellow) = (chroma * angle.cos(), chroma * angle.sin());
+    let long = (lightness + 0.396_337_78 * green_red + 0.215_803_76 * blue_yellow).powi(3);
+    let medium = (lightness - 0.105_561_346 * green_red - 0.063_854_17 * blue_yellow).powi(3);
+    let short = (lightness - 0.089_484_18 * green_red - 1.291_485_5 * blue_yellow).powi(3);
+    Rgb([
+        4.076_741_7 * long - 3.307_711_6 * medium + 0.230_969_94 * short,
+        -1.268_438 * long + 2.609_757_4 * medium - 0.341_319_4 * short,
+        -0.004_196_086 * long - 0.703_418_6 * medium + 1.707_614_7 * short,
+    ]
+    .map(encoded))
 }
 
 /// Encodes a linear component for sRGB.
@@ -91,26 +71,16 @@ fn encoded(linear: f32) -> u8 {
     byte
 }
 
-fn contrast(one: Rgb, other: Rgb) -> f32 {
-    let (one, other) = (one.luminance() + 0.05, other.luminance() + 0.05);
-    one.max(other) / one.min(other)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn read(hex: &str) -> Rgb {
-        let part = |at: usize| u8::from_str_radix(&hex[at..at + 2], 16).expect("hexadecimal");
-        Rgb([part(1), part(3), part(5)])
-    }
 
     #[test]
     fn letters_can_be_read_on_every_hue() {
         for cloth in [Cloth::Dark, Cloth::Night, Cloth::Light] {
             for hue in 0..360 {
                 let palette = Palette::from_hue(hue, cloth);
-                let contrast = contrast(read(&palette.cloth), read(&palette.ink));
+                let contrast = palette.cloth.contrast(palette.ink);
                 assert!(contrast >= 4.5, "{contrast} at {hue}° {cloth:?}");
             }
         }
@@ -118,17 +88,15 @@ mod tests {
 
     #[test]
     fn known_colours_come_out_as_known() {
-        assert_eq!(Rgb::from_oklch(1.0, 0.0, 0).hex(), "#ffffff");
-        assert_eq!(Rgb::from_oklch(0.0, 0.0, 0).hex(), "#000000");
-        assert!((contrast(read("#ffffff"), read("#000000")) - 21.0).abs() < 0.01);
-        assert!((contrast(read("#767676"), read("#ffffff")) - 4.54).abs() < 0.01);
+        assert_eq!(from_oklch(1.0, 0.0, 0).to_string(), "#ffffff");
+        assert_eq!(from_oklch(0.0, 0.0, 0).to_string(), "#000000");
     }
 
     #[test]
     fn a_hue_keeps_its_colours() {
         let of = |cloth| {
             let Palette { cloth, ink, ornament } = Palette::from_hue(30, cloth);
-            [cloth, ink, ornament]
+            [cloth, ink, ornament].map(|colour| colour.to_string())
         };
         assert_eq!(of(Cloth::Dark), ["#743930", "#f8f1e3", "#dc8c7f"]);
         assert_eq!(of(Cloth::Light), ["#f1cac3", "#3b1c17", "#bf6b5e"]);

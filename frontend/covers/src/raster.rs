@@ -2,6 +2,7 @@
 
 use super::typeset::Setting;
 use super::{Drawing, PARCEL};
+use brand::Rgb;
 use kurbo::{BezPath, PathEl, Point};
 use std::sync::LazyLock;
 use tiny_skia::{Color, FillRule, LineCap, Paint, Path, PathBuilder, Pixmap, Shader, Stroke, Transform};
@@ -24,12 +25,11 @@ const SPINE: [(&str, u8, f32); 2] = [("M0 0h7v360H0z", 0, 0.18), ("M7 0h1.5v360H
 /// not used, so that every frontend draws the same picture.
 static FONT: LazyLock<Option<Face<'static>>> = LazyLock::new(|| Face::parse(text::FONT_FILE, 0).ok());
 
-/// Returns the drawing as a PNG; `None` if a colour, a path or the font is invalid, which is a bug.
+/// Returns the drawing as a PNG; `None` if a path or the font is invalid, which is a bug.
 pub(super) fn png(drawing: &Drawing<'_>) -> Option<Vec<u8>> {
     let mut canvas = Canvas(Pixmap::new(PNG_SIZE.0.into(), PNG_SIZE.1.into())?);
     let palette = &drawing.palette;
-    let [cloth, ink, ornament] = [&palette.cloth, &palette.ink, &palette.ornament].map(|hex| colour(hex));
-    let (cloth, ink, ornament) = (cloth?, ink?, ornament?);
+    let [cloth, ink, ornament] = [palette.cloth, palette.ink, palette.ornament].map(colour);
     canvas.fill(&path(GROUND)?, cloth);
     canvas.stroke(drawing.pattern.lines, 1.6, ornament);
     // A pattern may have no areas.
@@ -52,7 +52,7 @@ pub(super) fn parcel_png() -> Option<Vec<u8>> {
     let mut canvas = Canvas(Pixmap::new(PNG_SIZE.0.into(), PNG_SIZE.1.into())?);
     canvas.0.fill(Color::WHITE);
     for (area, hex) in PARCEL {
-        canvas.fill(&path(area)?, colour(hex)?);
+        canvas.fill(&path(area)?, colour(hex.parse().ok()?));
     }
     canvas.0.encode_png().ok()
 }
@@ -100,10 +100,8 @@ fn paint(colour: Color) -> Paint<'static> {
     Paint { shader: Shader::SolidColor(colour), ..Paint::default() }
 }
 
-/// Parses a colour in the form `#rrggbb`.
-fn colour(hex: &str) -> Option<Color> {
-    let part = |at: usize| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok();
-    Some(Color::from_rgba8(part(1)?, part(3)?, part(5)?, 255))
+fn colour(Rgb([red, green, blue]): Rgb) -> Color {
+    Color::from_rgba8(red, green, blue, u8::MAX)
 }
 
 /// Returns the outlines of a line; `None` if it has no visible letter. Compresses a line that is too wide.

@@ -23,20 +23,8 @@ pub fn name(country: Country, language: Language) -> String {
 /// Returns all countries in the order of their names.
 pub fn all(language: Language) -> Vec<Country> {
     let mut countries: Vec<_> = COUNTRIES.all(language).collect();
-    countries.sort_by_cached_key(|(_, name)| name.to_lowercase().chars().map(without_accent).collect::<String>());
+    countries.sort_by_cached_key(|(_, name)| domain::fold::folded(name));
     countries.into_iter().filter_map(|(code, _)| code.parse().ok()).collect()
-}
-
-const fn without_accent(letter: char) -> char {
-    match letter {
-        'ä' | 'å' | 'ã' => 'a',
-        'ç' => 'c',
-        'é' => 'e',
-        'í' => 'i',
-        'ö' | 'ô' => 'o',
-        'ü' => 'u',
-        _ => letter,
-    }
 }
 
 #[cfg(test)]

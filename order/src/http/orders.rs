@@ -3,6 +3,7 @@
 use super::AppState;
 use actix_web::web::{Bytes, Data, Json, Path};
 use actix_web::{HttpRequest, HttpResponse, http::header::ContentType};
+use domain::calendar::timestamp;
 use domain::order::{ClassicOrder, Latest, Order, OrdersOf, Receipt};
 use domain::waiting::WaitingAction;
 use domain::{OperatorName, OrderId, OrderNumber, Problem, ProblemKind};
@@ -10,7 +11,6 @@ use order_rules::StoredOrder;
 use replica::ReadError;
 use serve::params::Params;
 use serve::{ClassicRefusal, Insider, Operator, OwnMachine, Page, Refusal, input};
-use std::time::{Duration, UNIX_EPOCH};
 use wire::order::StepRequest;
 
 /// Orders per query while the whole list is streamed.
@@ -66,8 +66,7 @@ fn rows(app: &AppState, stored: &StoredOrder, shows_ids: bool) -> String {
     let uuid =
         if shows_ids || stored.order.terms.is_none() { stored.order.id } else { stored.order.id.without_secret() };
     let (_, state) = app.coordinator.copies(stored);
-    let created = UNIX_EPOCH + Duration::from_millis(stored.order.created_ms);
-    let created = humantime::format_rfc3339_millis(created).to_string();
+    let created = format!("{:.3}", timestamp(stored.order.created_ms));
     let row = |line: &domain::sale::SoldLine| ClassicOrder {
         id: stored.order.number,
         uuid,

@@ -251,7 +251,7 @@ async fn import_fetches_covers_on_request_and_lists_failures() {
     let output = shop.command("catalog", &["import", &file, "--covers"]).await;
     let printed = format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     assert_eq!(output.status.code(), Some(1), "{printed}");
-    assert!(printed.contains("1 covers imported, 4 failed."), "{printed}");
+    assert!(printed.contains("Covers imported: 1. Not imported: 4."), "{printed}");
     for expected in [
         "isn’t a PNG, JPEG or WebP file",
         "127.0.0.1 is not a public address",

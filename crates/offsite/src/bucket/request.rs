@@ -4,7 +4,7 @@ use super::retries::{Retries, SHORT_RETRY_TIME};
 use super::{Bucket, CONTENT_MD5, TIMEOUT, checksum, unexpected};
 use crate::failure::is_error;
 use crate::{Cause, Failure};
-use jiff::Timestamp;
+use domain::calendar::timestamp;
 use jiff::fmt::rfc2822::DateTimeParser;
 use reqwest::header::{CONTENT_LENGTH, CONTENT_RANGE, DATE, HeaderMap, RANGE};
 use reqwest::{Method, RequestBuilder, Response, StatusCode, Url};
@@ -19,7 +19,7 @@ use tokio::time::{sleep, timeout};
 const SIGNATURE_TTL: Duration = Duration::from_mins(15);
 /// Maximum size of a response that is not a file. A list of 1,000 files has 400 kB.
 const MAX_TEXT_BYTES: usize = 4 << 20;
-/// More than the body of any error has.
+/// How much of a file is searched for an error that came with status 200.
 const MAX_ERROR_BYTES: usize = 4096;
 
 /// A successful response that is not a file.
@@ -144,8 +144,7 @@ impl Bucket {
     }
 
     fn sign<'a>(&self, action: &impl S3Action<'a>) -> Url {
-        let now = i64::try_from((self.now_ms)()).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());
-        action.sign_with_time(SIGNATURE_TTL, &now.unwrap_or_default())
+        action.sign_with_time(SIGNATURE_TTL, &timestamp((self.now_ms)()))
     }
 
     async fn send(&self, request: RequestBuilder, patience: Duration) -> Result<Response, Failure> {
@@ -157,7 +156,7 @@ impl Bucket {
         }
         let date = response.headers().get(DATE).and_then(|date| DateTimeParser::new().parse_timestamp(date).ok());
         let clock_offset_ms = date.map_or(0, |date| date.as_millisecond().unsigned_abs().abs_diff((self.now_ms)()));
-        let body = read_start(&mut response, MAX_ERROR_BYTES, TIMEOUT).await?;
+        let body = read_start(&mut response, MAX_TEXT_BYTES, TIMEOUT).await?;
         Err(Failure::from_response(status.as_u16(), &String::from_utf8_lossy(&body), clock_offset_ms))
     }
 }

@@ -3,13 +3,12 @@
 
 use super::fields::Fields;
 use super::status::CertificateFault;
-use domain::range::LAST_MS;
+use domain::calendar::timestamp;
 use rustls::pki_types::pem::{self, PemObject as _};
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::sign::CertifiedKey;
 use std::fmt::Display;
 use std::sync::Arc;
-use std::time::{Duration, UNIX_EPOCH};
 use web_client::cryptography;
 use webpki::EndEntityCert;
 
@@ -87,7 +86,10 @@ impl Pair {
         } else {
             return Ok(());
         };
-        Err(Defect::new(fault, format!("it {word} at {}, and it is now {}", format_time(time_ms), format_time(now_ms))))
+        Err(Defect::new(
+            fault,
+            format!("it {word} at {:.0}, and it is now {:.0}", timestamp(time_ms), timestamp(now_ms)),
+        ))
     }
 
     /// Checks that customers lose nothing if this pair replaces `present`. Any pair may replace one that is not valid.
@@ -150,8 +152,4 @@ fn parse_key(text: &[u8]) -> Result<PrivateKeyDer<'static>, CertificateFault> {
             CertificateFault::DamagedKey
         }
     })
-}
-
-fn format_time(time_ms: u64) -> impl Display {
-    humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_millis(time_ms.min(LAST_MS)))
 }

@@ -10,7 +10,6 @@ use order_rules::listing::{HandoverFilter, PaymentFilter};
 use order_rules::tasks::last_activity_ms;
 use serde_json::json;
 use sha2::Sha256;
-use std::time::{Duration, UNIX_EPOCH};
 
 pub(super) struct Message {
     /// A hash of the order, so it is the same whenever and wherever the same change is sent again.
@@ -19,7 +18,7 @@ pub(super) struct Message {
 }
 
 fn timestamp(ms: u64) -> String {
-    humantime::format_rfc3339_millis(UNIX_EPOCH + Duration::from_millis(ms.min(domain::range::LAST_MS))).to_string()
+    format!("{:.3}", domain::calendar::timestamp(ms))
 }
 
 impl Message {

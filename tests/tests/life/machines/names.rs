@@ -145,6 +145,6 @@ fn a_cover_is_downloaded_over_tls_from_a_trusted_server_with_namespaces() {
         let mut command = shop.command(1, &["catalog", "import", &file.to_string_lossy(), "--covers"]);
         output_text(&command.env("SSL_CERT_FILE", trusted.files().certificate).output().expect("it runs"))
     };
-    assert_has(&import(&other), &["invalid peer certificate", "0 covers imported, 1 failed."]);
+    assert_has(&import(&other), &["invalid peer certificate", "Covers imported: 0. Not imported: 1."]);
     assert_has(&import(&certificate), &["1 covers imported"]);
 }

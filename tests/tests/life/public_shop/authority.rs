@@ -1,6 +1,7 @@
 //! Pebble, the test server of Let's Encrypt, on loopback. It has no renewal information, so a stub adds that.
 
 use actix_web::{App, HttpResponse, HttpServer, web};
+use domain::calendar::Timestamp;
 use launch::Ports;
 use rustls::pki_types::{CertificateDer, pem::PemObject};
 use rustls::{ClientConfig, RootCertStore};
@@ -95,8 +96,8 @@ impl Authority {
             } else {
                 SystemTime::now() + Duration::from_hours(24)
             };
-            let [start, end] =
-                [start, start + Duration::from_secs(1)].map(|time| humantime::format_rfc3339_seconds(time).to_string());
+            let [start, end] = [start, start + Duration::from_secs(1)]
+                .map(|time| format!("{:.0}", Timestamp::try_from(time).expect("a time")));
             std::future::ready(
                 HttpResponse::Ok()
                     .insert_header(("Retry-After", "21600"))
