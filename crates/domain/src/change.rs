@@ -115,7 +115,7 @@ pub struct Change {
     pub title: String,
     pub what: Changed,
     /// The value of a [`Changed::Note`].
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "crate::message::if_known")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub note: Option<Note>,
 }
 

@@ -114,10 +114,3 @@ impl Message {
         Self::Text(format!("{error}"))
     }
 }
-
-/// Reads a value that stands beside its English text. One of a later release is `None`, so that the text remains readable.
-pub fn if_known<'de, D: serde::Deserializer<'de>, T: serde::de::DeserializeOwned>(
-    from: D,
-) -> Result<Option<T>, D::Error> {
-    Ok(serde_json::from_value(serde::Deserialize::deserialize(from)?).ok())
-}

@@ -27,7 +27,7 @@ pub struct Problem {
     /// A human-readable explanation.
     pub detail: String,
     /// The detail as a value, which the desk words in its reader's language. Only tiers send it to each other.
-    #[serde(default, deserialize_with = "crate::message::if_known", skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(ignore))]
     pub value: Option<Box<Message>>,
     /// True: nothing has happened. False: the operation may have happened; repeat the request with the same key.

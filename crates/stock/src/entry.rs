@@ -164,7 +164,7 @@ pub enum Op {
         item: Option<ItemId>,
         text: Text,
         /// The same as a value. Entries of 0.3.0 and before have only the text.
-        #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "domain::message::if_known")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
         note: Option<Note>,
         #[serde(rename = "why")]
         provenance: Box<Provenance>,
@@ -384,12 +384,8 @@ mod tests {
     }
 
     #[test]
-    fn a_note_of_an_earlier_or_a_later_release_is_read_without_its_value() {
-        for (value, expected) in [
-            ("", None),
-            (r#""note":{"later":1},"#, None),
-            (r#""note":{"samples-archived":3},"#, Some(Note::SamplesArchived(3))),
-        ] {
+    fn a_note_is_read_with_or_without_its_value() {
+        for (value, expected) in [("", None), (r#""note":{"samples-archived":3},"#, Some(Note::SamplesArchived(3)))] {
             let text = format!(r#"{{"op":"note","text":"A",{value}"why":{{"by":"","way":"other","at":1}}}}"#);
             let Ok(Op::Note { note, .. }) = serde_json::from_str(&text) else { panic!("refused: {text}") };
             assert_eq!(note, expected);
