@@ -9,7 +9,7 @@ mod tables;
 
 use domain::customer::{Country, CustomerId, SealedCustomer};
 use domain::order::ListPosition;
-use domain::{Buyer, Fulfilment, ItemId, OrderId, OrderNumber};
+use domain::{Buyer, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Heads};
 use order_rules::StoredOrder;
 use order_rules::listing::messages::{ChangesQuery, ListQuery, SearchQuery, TopSellersQuery};
@@ -168,16 +168,6 @@ impl Store {
         limit: u32,
     ) -> Result<Vec<StoredOrder>, ReadError> {
         self.0.read(move |data| tables::of_buyer(data, &buyer, before, limit)).await
-    }
-
-    /// At most `limit` orders before `before`, latest first: all, or those in one state.
-    pub(crate) async fn latest(
-        &self,
-        fulfilment: Option<Fulfilment>,
-        before: Option<ListPosition>,
-        limit: u32,
-    ) -> Result<Vec<StoredOrder>, ReadError> {
-        self.0.read(move |data| tables::latest(data, fulfilment, before, limit)).await
     }
 
     /// The number of orders.

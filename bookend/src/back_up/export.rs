@@ -214,7 +214,7 @@ impl Sources {
         let mut cursors = cursors.clone();
         let mut taken = HashSet::new();
         for tier in &self.tiers {
-            // During an update, a replica of an earlier version notes no changes. Its peers have its rows too.
+            // A file that is not migrated yet notes no changes. Its replica is stopped, and its peers have its rows too.
             for (source, _) in tier.sources.iter().filter(|(_, overview)| overview.last_change.is_some()) {
                 let Some(cursor) = cursors.get_mut(source.name.as_str()) else { return Ok(None) };
                 let mut has_more = true;

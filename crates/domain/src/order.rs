@@ -131,18 +131,6 @@ pub struct OrdersOf {
     pub limit: u32,
 }
 
-/// A request for the latest orders.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Latest {
-    /// Only orders in this state; all if it is `None`.
-    pub fulfilment: Option<Fulfilment>,
-    /// Only orders after this position; all if it is `None`.
-    pub after: Option<ListPosition>,
-    /// Maximum orders of the answer.
-    pub limit: u32,
-}
-
 /// The result of a purchase.
 pub type Outcome = Result<Receipt, Refused>;
 

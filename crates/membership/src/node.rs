@@ -41,7 +41,7 @@ impl std::fmt::Display for NodeName {
     }
 }
 
-/// The data of a member's node, as JSON. Later versions may add fields, which this one ignores.
+/// The data of a member's node, as JSON. Unknown fields are ignored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Address {
     address: Host,

@@ -20,7 +20,7 @@ const PAGE_SIZE: u32 = 500;
 /// How a tier exports its data outside the journals.
 #[derive(Clone, Copy, Debug)]
 pub struct Export {
-    /// The table of the rows. Data of earlier versions may lack it.
+    /// The table of the rows. It may be missing until the tables are migrated.
     pub table: &'static str,
     /// Returns a page of the rows whose keys follow this one, by key.
     pub rows: fn(&dyn Data, &str) -> sql::Result<Vec<Row>>,
@@ -60,14 +60,11 @@ pub struct Overview {
     pub currency: Option<serde_json::Value>,
     /// The layout, in a cart replica with a file of its own.
     pub holders: Option<Holders>,
-    /// The last change of a row; `None` from an earlier version.
-    #[serde(default)]
+    /// The last change of a row; `None` until the tables are migrated.
     pub last_change: Option<RowChange>,
     /// Whether a replica has found that these shared tables lack confirmed entries.
-    #[serde(default)]
     pub has_loss: bool,
     /// When these shared tables were last prepared after a restore.
-    #[serde(default)]
     pub restored_ms: Option<u64>,
 }
 

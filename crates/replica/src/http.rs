@@ -62,7 +62,7 @@ pub struct Pushed {
     pub validation_code: u16,
     /// How far the receiver holds each journal, this push included.
     pub heads: Heads,
-    /// The receiver's actor, which it may not have had yet when heads were last compared. Earlier versions omit it.
+    /// The receiver's actor, which it may not have had yet when heads were last compared.
     pub me: Option<ActorId>,
 }
 

@@ -26,7 +26,6 @@ pub const MAX_BAD: usize = 10_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[expect(clippy::struct_excessive_bools, reason = "the options are independent")]
 pub struct ImportOptions {
     /// The name of the file, only for display.
     pub name: String,

@@ -190,8 +190,6 @@ pub const BUY_PATIENTLY: &str = "/internal/orders/alone";
 pub const ORDERS_OF_BUYER: &str = "/internal/orders/of";
 /// Returns those of some orders that the replica has.
 pub const ORDERS_BY_ID: &str = "/internal/orders/by-id";
-/// Lists the orders of the shop, the latest first.
-pub const LATEST_ORDERS: &str = "/internal/orders/latest";
 /// Returns the receipt of an order, by its number or its id.
 pub const RECEIPT: &str = "/internal/orders/{id}";
 /// Takes a [`StepRequest`](crate::order::StepRequest).

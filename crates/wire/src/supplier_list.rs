@@ -4,7 +4,7 @@
 //!
 //! - A title has its ISBN in 8, the year in 2, the month and the day. With the year 0, the last byte is a class.
 //! - A [`ListPrice`] has a mark and the book's id in 8, and the cents in 4. The mark sorts it behind all titles.
-//! - A fact about the whole list has a number below all ISBNs in 8, and its value in 4. Releases up to 0.5.0 skip these entries.
+//! - A fact about the whole list has a number below all ISBNs in 8, and its value in 4.
 
 use domain::calendar::Date;
 use domain::supply::Availability;

@@ -11,7 +11,7 @@ pub use tier_clients::orders::{OrderLookupError, OrdersPart};
 use crate::books::browse::{Book, Browse};
 use crate::people::customers::Customers;
 use domain::customer::{Customer, CustomerId};
-use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
+use domain::order::{ListPosition, Order, OrdersOf, Receipt};
 use domain::sale::SoldLine;
 use domain::{Buyer, OrderId, OrderNumber, Problem, ProblemKind};
 use futures::future::{join_all, try_join_all};
@@ -137,11 +137,6 @@ impl OrderReader {
         receipts.truncate(limit as usize);
         let next = receipts.last().filter(|_| has_more).map(position);
         Ok(OrdersPart { receipts, next, stale })
-    }
-
-    /// Returns a part of all orders, or of those in one state, latest first.
-    pub async fn latest(&self, query: &Latest) -> Result<OrdersPart, OrderLookupError> {
-        self.orders.latest(query).await
     }
 
     /// Returns the book of each line; `None` for one that can't be shown now. An order can be shown without any catalog: it has

@@ -4,23 +4,13 @@ use super::AppState;
 use crate::missing_customers;
 use actix_web::HttpResponse;
 use actix_web::http::header::ContentType;
-use actix_web::web::{Bytes, Data, Json, Path};
+use actix_web::web::{Data, Json, Path};
 use domain::customer::{CustomerId, SealedCustomer};
 use domain::{Problem, ProblemKind};
 use futures::TryFutureExt as _;
 use futures::future::try_join_all;
 use order_rules::Command;
 use serve::{Insider, Refusal, input};
-
-/// Maximum size of the data of one customer.
-pub(super) const MAX_BYTES: usize = 32 * 1024;
-
-/// Stores the data of one customer. Replicas use [`keep`]; this route stays because a release has it.
-pub(super) async fn put(_: Insider, app: Data<AppState>, id: Path<String>, body: Bytes) -> Result<Json<()>, Refusal> {
-    let customer = SealedCustomer { id: parse(&id)?, sealed: body.into() };
-    app.coordinator.replica.execute(Command::Keep(customer)).await?;
-    Ok(Json(()))
-}
 
 /// Stores the data of several customers. A repetition changes nothing. The answer has an element for each.
 pub(super) async fn keep(

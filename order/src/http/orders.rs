@@ -4,7 +4,7 @@ use super::AppState;
 use actix_web::web::{Bytes, Data, Json, Path};
 use actix_web::{HttpRequest, HttpResponse, http::header::ContentType};
 use domain::calendar::timestamp;
-use domain::order::{ClassicOrder, Latest, Order, OrdersOf, Receipt};
+use domain::order::{ClassicOrder, Order, OrdersOf, Receipt};
 use domain::waiting::WaitingAction;
 use domain::{OperatorName, OrderId, OrderNumber, Problem, ProblemKind};
 use order_rules::StoredOrder;
@@ -105,17 +105,6 @@ pub(super) async fn of_buyer(
     let OrdersOf { buyer, after, limit } = query.into_inner();
     let limit = limit.min(MAX_LISTED);
     receipts(&app, app.coordinator.store.of_buyer(buyer, after, limit).await?).await
-}
-
-/// The orders for the desk, all or those in one state, latest first.
-pub(super) async fn latest(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Json<Latest>,
-) -> Result<Json<Vec<Receipt>>, Refusal> {
-    let Latest { fulfilment, after, limit } = query.into_inner();
-    let limit = limit.min(MAX_LISTED);
-    receipts(&app, app.coordinator.store.latest(fulfilment, after, limit).await?).await
 }
 
 /// The orders with these ids. Unknown ones are omitted.

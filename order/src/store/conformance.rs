@@ -13,7 +13,7 @@ use domain::customer::{CustomerId, Handover, Payment, SealedCustomer, Terms};
 use domain::customer_edit::{CustomerEdit, CustomerPart};
 use domain::event::{EventKind, Mail};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
-use domain::{Buyer, DAY_MS, Fulfilment, ItemId, Money, OrderId, OrderNumber, Quantity};
+use domain::{Buyer, DAY_MS, ItemId, Money, OrderId, OrderNumber, Quantity};
 use journal::ActorId;
 use order_rules::Command;
 use order_rules::events::EventRequest;
@@ -146,8 +146,6 @@ async fn an_order_is_stored_once_and_listed_after_a_restart(engine: Engine) {
         |orders: Vec<order_rules::StoredOrder>| orders.iter().map(|stored| stored.order.number.0).collect::<Vec<_>>();
     assert_eq!(store.count().await.expect("read"), 3);
     assert_eq!(numbers(store.after_number(1, 9).await.expect("read")), [2, 3]);
-    assert_eq!(numbers(store.latest(Some(Fulfilment::Placed), None, 2).await.expect("read")), [3, 2]);
-    assert_eq!(numbers(store.latest(Some(Fulfilment::Packed), None, 2).await.expect("read")), [0_u64; 0]);
     let ada = "ada".parse().expect("a buyer");
     assert_eq!(numbers(store.of_buyer(ada, None, 9).await.expect("read")), [3, 1]);
     let id = store.by_number(OrderNumber(2)).await.expect("read").expect("known");

@@ -120,10 +120,6 @@ const NTH_SALE: &str = "select seq from sale where actor = ?1 and seq > ?2 order
 // A row-value comparison lets SQLite read the index backwards from there.
 const OF_BUYER: &str = "select body, placed, sales from orders
     where buyer = ?1 and (created_ms, id) < (?2, ?3) order by created_ms desc, id desc limit ?4";
-const LATEST: &str = "select body, placed, sales from orders
-    where (created_ms, id) < (?1, ?2) order by created_ms desc, id desc limit ?3";
-const LATEST_THAT_CAME: &str = "select body, placed, sales from orders
-    where fulfilment = ?1 and (created_ms, id) < (?2, ?3) order by created_ms desc, id desc limit ?4";
 const COUNT: &str = "select count(*) as orders from orders";
 
 /// Every statement. A test prepares them against the tables.
@@ -147,8 +143,6 @@ const STATEMENTS: &[&str] = &[
     SOLD_BY,
     NTH_SALE,
     OF_BUYER,
-    LATEST,
-    LATEST_THAT_CAME,
     COUNT,
 ];
 
@@ -345,20 +339,6 @@ pub(crate) fn of_buyer(
 ) -> sql::Result<Vec<StoredOrder>> {
     let (ms, id) = before_of(before);
     all(from, OF_BUYER, (buyer.as_str(), ms, id, limit), read_order)
-}
-
-/// At most `limit` orders before `before`, the latest first: those in this state, or all.
-pub(crate) fn latest(
-    from: &dyn Data,
-    fulfilment: Option<Fulfilment>,
-    before: Option<ListPosition>,
-    limit: u32,
-) -> sql::Result<Vec<StoredOrder>> {
-    let (ms, id) = before_of(before);
-    match fulfilment {
-        Some(fulfilment) => all(from, LATEST_THAT_CAME, (fulfilment.as_str(), ms, id, limit), read_order),
-        None => all(from, LATEST, (ms, id, limit), read_order),
-    }
 }
 
 /// The time and id before which a list continues; without a place, a value after all orders.

@@ -72,11 +72,9 @@ impl Member {
         let request = browser.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", "her-first");
         let bought = browser.send(request.json(&lines)).await;
         let (number, order) = (bought.has_status(201).integer("/number"), bought.string("/uuid"));
-        let latest = shop.operator().as_replica(Method::POST, "orderA", "/internal/orders/latest");
-        let latest = latest.json(&json!({"fulfilment": null, "after": null, "limit": 10}));
-        let latest = Answer::to(latest).await.has_status(200).json();
-        let account = latest[0]["order"]["buyer"].as_str().expect("a buyer").to_owned();
-        assert!(!account.is_empty() && latest[0]["order"]["id"] == order.as_str(), "it is hers: {latest}");
+        let receipt = shop.operator().as_replica(Method::GET, "orderA", &wire::paths::receipt(number));
+        let account = Answer::to(receipt).await.has_status(200).string("/order/buyer");
+        assert!(!account.is_empty(), "it is hers");
         let list = path.rsplit('/').next().expect("an id").to_owned();
         Self { browser, list, to_read, number, order, account }
     }

@@ -6,8 +6,7 @@ use sql::{Postgres, Row, Servers, SharedTables, each};
 use std::time::Duration;
 use tokio::task::block_in_place;
 
-const TABLES: SharedTables =
-    SharedTables { schema: "shop", steps: &["create table book (id bigint primary key)"], works_since: 1 };
+const TABLES: SharedTables = SharedTables { schema: "shop", steps: &["create table book (id bigint primary key)"] };
 const IS_ENCRYPTED: &str = "select ssl from pg_stat_ssl where pid = pg_backend_pid()";
 
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -31,7 +31,6 @@ const RECORD_BYTES: usize = 256 * 1024;
 
 /// What only one frontend knows.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct LocalStatus {
     /// The channels on which it is sending a notice, or is about to.
     pub(super) claims: BTreeSet<Channel>,

@@ -6,10 +6,11 @@ use domain::booking::Booking;
 use domain::calendar::{Date, add_days};
 use domain::event::EventKind;
 use domain::online_payment::PaymentEvent;
-use domain::order::{Latest, Order};
+use domain::order::Order;
 use domain::tracking::{Tracking, TrackingChange};
 use domain::{Fulfilment, ItemId, OperatorName, Problem, ProblemKind};
 use order_rules::events::takes_tracking;
+use order_rules::listing::{Page, Tab};
 use order_rules::step_obstacle::{Prohibition, StepObstacle, is_stopped_as_test, step_obstacle};
 use order_rules::uncollected;
 use settings::ShopSettings;
@@ -129,9 +130,9 @@ impl OrderService {
 
     /// Returns the carrier of the latest order that names one.
     pub async fn usual_carrier(&self) -> Option<String> {
-        let query = Latest { fulfilment: Some(Fulfilment::Shipped), after: None, limit: RECENT_ORDERS };
-        let shipped = self.reader.latest(&query).await.ok()?.receipts;
-        let mut carriers = shipped.iter().filter_map(|receipt| receipt.order.tracking()).map(Tracking::carrier);
+        let filter = Tab::State(Fulfilment::Shipped).into();
+        let shipped = self.reader.list(&filter, Page::first(RECENT_ORDERS)).await.ok()?.orders;
+        let mut carriers = shipped.iter().filter_map(|listed| listed.order.tracking()).map(Tracking::carrier);
         carriers.find(|carrier| !carrier.is_empty()).map(str::to_owned)
     }
 

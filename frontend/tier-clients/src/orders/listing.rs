@@ -1,4 +1,4 @@
-//! Lists the orders of one buyer or of the shop, from all available order replicas.
+//! Lists a buyer's orders, or those with some ids, from all available order replicas.
 //!
 //! Each replica may lack recent orders that another one has. So all are asked at once, and their pages are merged. The newest
 //! orders overall are among the newest orders of the replicas that have them.
@@ -7,7 +7,7 @@ use super::{OrderLookupError, Orders, READY_TIMEOUT};
 use crate::failure_log::log_failed_call;
 use cluster::Member;
 use domain::OrderId;
-use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
+use domain::order::{ListPosition, Order, OrdersOf, Receipt};
 use domain::timeouts;
 use futures::future::join_all;
 use serde::Serialize;
@@ -36,16 +36,9 @@ impl Orders {
     pub async fn of_buyer(&self, query: &OrdersOf) -> Result<OrdersPart, OrderLookupError> {
         // One order more than requested shows whether there is a next part.
         let one_more = OrdersOf { limit: query.limit.saturating_add(1), ..query.clone() };
-        self.part(paths::ORDERS_OF_BUYER, &one_more, query.limit as usize).await
-    }
-
-    /// Returns a part of all orders.
-    ///
-    /// # Errors
-    /// [`OrderLookupError::Unreachable`] if no order replica answers.
-    pub async fn latest(&self, query: &Latest) -> Result<OrdersPart, OrderLookupError> {
-        let one_more = Latest { limit: query.limit.saturating_add(1), ..*query };
-        self.part(paths::LATEST_ORDERS, &one_more, query.limit as usize).await
+        let (pages, stale) = self.ask_all(paths::ORDERS_OF_BUYER, &one_more).await?;
+        let (receipts, next) = merged(pages, query.limit as usize);
+        Ok(OrdersPart { receipts, next, stale })
     }
 
     /// Returns those of these orders that any available replica has.
@@ -59,12 +52,6 @@ impl Orders {
             orders.extend(merged(pages, ids.len()).0.into_iter().map(|receipt| (receipt.order.id, receipt.order)));
         }
         Ok(orders)
-    }
-
-    async fn part<Q: Serialize>(&self, path: &str, one_more: &Q, limit: usize) -> Result<OrdersPart, OrderLookupError> {
-        let (pages, stale) = self.ask_all(path, one_more).await?;
-        let (receipts, next) = merged(pages, limit);
-        Ok(OrdersPart { receipts, next, stale })
     }
 
     /// Returns the page of each replica that answers, and whether one does not.

@@ -2,8 +2,8 @@
 
 use super::listing::Entries;
 use super::{
-    Before, KIND, LATEST, LATEST_THAT_CAME, OF_BUYER, STATEMENTS, by_number, compared, customers, every_order,
-    every_sale, latest, of_buyer, page, save, sold_by,
+    Before, KIND, OF_BUYER, STATEMENTS, by_number, compared, customers, every_order, every_sale, of_buyer, page, save,
+    sold_by,
 };
 use domain::order::{ListPosition, Order};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
@@ -108,26 +108,7 @@ fn a_buyers_orders_are_found_by_an_index_in_its_order() {
 }
 
 #[test]
-fn latest_orders_use_an_index_with_and_without_a_filter() {
-    let directory = tempfile::tempdir().expect("a directory");
-    let database = replica::Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
-    for (statement, index) in [(LATEST, "orders_by_moment"), (LATEST_THAT_CAME, "orders_by_fulfilment")] {
-        let mut plan = database.writer.prepare(&format!("explain query plan {statement}")).expect("prepared");
-        let steps = plan.raw_bind_parameter(1, 1).and_then(|()| {
-            let mut rows = plan.raw_query();
-            let mut steps = Vec::new();
-            while let Some(row) = rows.next()? {
-                steps.push(row.get::<_, String>("detail")?);
-            }
-            Ok(steps)
-        });
-        let steps = steps.expect("explained");
-        assert!(steps.len() == 1 && steps[0].contains(index), "{steps:?}");
-    }
-}
-
-#[test]
-fn an_order_is_listed_by_how_far_it_has_come_and_check_notices_where_it_is_not() {
+fn check_notices_an_order_with_a_wrong_state_column() {
     let directory = tempfile::tempdir().expect("a directory");
     let database = replica::Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
     let (ada, actor) = ("ada".parse::<Buyer>().expect("a buyer"), ActorId::from_bits(9));
@@ -142,16 +123,6 @@ fn an_order_is_listed_by_how_far_it_has_come_and_check_notices_where_it_is_not()
         ledger.apply(actor, 10 + nth + to as u64, Op::Place { recorded, confirmed });
     }
     save(&database.writer, &ledger, &BTreeMap::new(), &Before::default(), &Entries::new()).expect("saved");
-    let listed = |fulfilment, before, limit| -> Vec<u64> {
-        let listed = latest(&database.writer, fulfilment, before, limit).expect("read");
-        listed.iter().map(|stored| stored.order.created_ms / 10).collect()
-    };
-    assert_eq!(listed(None, None, 10), [4, 3, 2, 1]);
-    assert_eq!(listed(Some(Fulfilment::Placed), None, 10), [4, 1]);
-    assert_eq!(listed(Some(Fulfilment::Packed), None, 10), [2]);
-    assert_eq!(listed(Some(Fulfilment::Cancelled), None, 10), [3]);
-    let second = latest(&database.writer, None, None, 2).expect("read").pop().expect("two").order;
-    assert_eq!(listed(None, Some(ListPosition::from_order(&second)), 1), [2]);
     let mislisted = || {
         let orders = every_order(&database.writer, "", 9).expect("read");
         orders.iter().filter(|listed| !listed.is_found_by_its_columns()).count()
