@@ -204,7 +204,7 @@ pub(super) fn identify(book: &mut FiledBook, row: &Row, columns: &Columns, attri
         fields.isbn = Some(isbn);
         // An import from before the product got this attribute has stored the book by the system's id.
         let is_enough = !fields.is_used() && !attributes.has_shared_isbn();
-        book.former_sku = fields.sku.take_if(|sku| is_enough && is_system_number(sku)).or(book.other_sku.take());
+        book.former_sku = fields.sku.take_if(|sku| is_enough && is_system_number(sku)).or(book.former_sku.take());
     }
 }
 

@@ -43,10 +43,13 @@ messages! {
             command " such as utf-8, windows-1250, iso-8859-2 or macintosh",
             de "Der Zeichensatz {name:?} ist nicht bekannt: Wählen Sie einen aus der Liste";
         WrongEncoding(name: String):
-            en "the file contains a character that isn’t valid in {name}. Choose the file’s encoding",
+            en "the file contains a character that isn’t valid in {name}. If it mixes encodings, retype the line’s accented letters, or export the file again as UTF-8. If a file of books has another encoding throughout, choose that",
             desk " under “More options”",
             command " with --encoding",
-            de "Die Datei enthält ein Zeichen, das in {name} ungültig ist. Wählen Sie den Zeichensatz unter „Weitere Optionen“";
+            de "Die Datei enthält ein Zeichen, das in {name} ungültig ist. Mischt sie Zeichensätze, tippen Sie die Sonderzeichen der Zeile neu oder exportieren Sie die Datei erneut als UTF-8. Hat eine Bücherdatei durchgehend einen anderen Zeichensatz, wählen Sie ihn unter „Weitere Optionen“";
+        TooManyColumns(n: usize):
+            en "the table has more than {n} columns. Delete the ones that you don’t need",
+            de "Die Tabelle hat mehr als {n} Spalten. Löschen Sie die Spalten, die Sie nicht brauchen";
         CutInLetter:
             en "the file is incomplete: it ends in the middle of a character",
             de "Die Datei ist unvollständig: Sie endet mitten in einem Zeichen";
@@ -258,6 +261,7 @@ messages! {
             desk " under “More options”",
             command " with --encoding",
             de "Gelesen als {name}. Falls Zeichen falsch dargestellt werden, wählen Sie den Zeichensatz unter „Weitere Optionen“";
+        /// Only stored imports have this note.
         RepairedLetters(n: u64):
             en "Characters that weren’t valid UTF-8 and were read as Windows-1252: {n}",
             de "Zeichen, die kein gültiges UTF-8 waren und als Windows-1252 gelesen wurden: {n}";
