@@ -14,7 +14,6 @@ use crate::discount::SoldDiscount;
 use crate::draw::Draw;
 use crate::follow_up::FollowUp;
 use crate::order::Order;
-use crate::tax::TaxRate;
 use crate::waiting::AwaitedLine;
 use crate::{Buyer, Isbn, Money, NotValid};
 use base64::prelude::{BASE64_STANDARD, Engine as _};

@@ -4,7 +4,6 @@ mod class;
 mod rate;
 
 use crate::ItemId;
-use crate::billing::Document;
 use crate::customer::Country;
 use crate::event::EventKind;
 use crate::order::Order;

@@ -94,8 +94,6 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Assessed(_) | EventKind::Exempted(_) | EventKind::Removed(..) if order.buys_gift_card() => false,
         EventKind::Balance(event) => balances::accepts(order, **event),
         EventKind::Booked(booking) if !online_payment::takes_booking(order, booking.direction) => false,
-        // Money is recorded as a booking.
-        EventKind::Paid(_) | EventKind::Refunded(_) => false,
         EventKind::Online(event) => online_payment::accepts(order, event),
         EventKind::Booked(Booking { before, direction, cents, .. }) => {
             let is_possible = match direction {
@@ -124,7 +122,8 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
             order.terms.is_some()
         }
         EventKind::CustomerEdited(edit) => customer_edits::accepts(order, edit),
-        EventKind::Withdrawn(_) | EventKind::Issued(_) => false,
+        // Withdrawals and documents have their own requests, and money is recorded as a booking.
+        EventKind::Withdrawn(_) | EventKind::Issued(_) | EventKind::Paid(_) | EventKind::Refunded(_) => false,
         EventKind::DocumentHeld(index, _) => order.document_due().is_some_and(|due| due.index == *index),
         EventKind::FontMissing => order.invoice().is_some(),
         EventKind::Stepped(_) | EventKind::ShopMailRequested(_) | EventKind::ShopMailed(..) => true,

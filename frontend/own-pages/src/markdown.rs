@@ -8,7 +8,6 @@ mod as_typed;
 use brand::Photo;
 use linkify::{LinkFinder, LinkKind};
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
-use settings::legal_text::paragraphs;
 use std::fmt::Write as _;
 
 /// The beginning of an uploaded picture's address in a text.
@@ -96,6 +95,20 @@ pub fn picture_attributes(photo: Photo) -> String {
         let _ = write!(attributes, r#" srcset="{sources}" sizes="min(92vw, 42rem)""#);
     }
     attributes
+}
+
+pub(crate) fn escape_markdown(text: &str) -> String {
+    let mut escaped = String::new();
+    // Some signs count only at the beginning of a line, or after the number there.
+    let mut is_at_beginning = true;
+    for letter in text.chars() {
+        if "\\`*_[]<&#".contains(letter) || is_at_beginning && "-+=~>.)".contains(letter) {
+            escaped.push('\\');
+        }
+        escaped.push(letter);
+        is_at_beginning = letter == '\n' || is_at_beginning && letter.is_ascii_digit();
+    }
+    escaped
 }
 
 pub(crate) fn words_of<'a>(event: &'a Event<'_>) -> &'a str {

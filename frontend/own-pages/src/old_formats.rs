@@ -3,7 +3,7 @@
 //! A page records the setting that it has taken over, in the same write. So a repetition, also at another frontend, replaces nothing
 //! that staff have edited since.
 
-use crate::markdown::words_of;
+use crate::markdown::{escape_markdown, words_of};
 use crate::page::{book_order, set_book_order, with_defaults};
 use crate::slots::{Slots, fingerprint};
 use crate::{PageField, PageId, PageStore};
@@ -79,20 +79,6 @@ fn from_plain(text: &str) -> String {
         if shown == plain.replace('\n', " ") { as_typed } else { format!("{prefix}{}", escape_markdown(&plain)) }
     };
     paragraphs(text).iter().map(block).collect::<Vec<_>>().join("\n\n")
-}
-
-fn escape_markdown(text: &str) -> String {
-    let mut escaped = String::new();
-    // Some signs count only at the beginning of a line, or after the number there.
-    let mut is_at_beginning = true;
-    for letter in text.chars() {
-        if "\\`*_[]<&#".contains(letter) || is_at_beginning && "-+=~>.)".contains(letter) {
-            escaped.push('\\');
-        }
-        escaped.push(letter);
-        is_at_beginning = letter == '\n' || is_at_beginning && letter.is_ascii_digit();
-    }
-    escaped
 }
 
 #[cfg(test)]

@@ -5,7 +5,6 @@
 mod logos;
 
 use crate::{Setting, ShopSettings};
-use domain::ItemId;
 use text::Language;
 
 pub use brand::{Accent, Logo, LogoHash, Photo, Picture, PictureError, Rendition, Rgb};
