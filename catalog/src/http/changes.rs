@@ -6,6 +6,7 @@ use crate::store::{NamedChanges, WantedEntry};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
 use domain::change::{Change, Changed};
+use domain::note::Note;
 use domain::{Cause, ItemId, OrderId, OrderNumber, Problem, ProblemKind};
 use journal::ActorId;
 use serve::{Insider, Operator, Refusal, input};
@@ -53,7 +54,10 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
         .map_or((None, None), |provenance| (Some((provenance.units, provenance.fields)), Some(provenance.cause)));
     let (units, fields) = before.unwrap_or_default();
     let was = units.unwrap_or(0);
-    let note = if let Op::Note { note, .. } = &op { note.clone() } else { None };
+    let note = match &op {
+        Op::Note { note, text, .. } => note.clone().or_else(|| Note::from_stored_text(text.as_str())),
+        _ => None,
+    };
     let what = match op {
         Op::Mint { n, .. } => Changed::Units { was, now: was.saturating_add(n) },
         Op::Burn { n, .. } => Changed::Units { was, now: was.saturating_sub(n) },

@@ -138,9 +138,6 @@ messages! {
         ImportStopped(name: ImportName, result: ImportTotals):
             en "{name} stopped early: {result}",
             de "{name} vorzeitig beendet: {result}";
-        /// Only in stored notes: a release has recorded the form of a book as an import.
-        FormEntered: en "A book was added by hand.", de "Ein Buch wurde von Hand angelegt.";
-        FormSaved: en "The form was saved.", de "Das Formular wurde gespeichert.";
     }
 
     pub enum ImportName {

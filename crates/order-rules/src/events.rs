@@ -181,18 +181,6 @@ pub fn takes_tracking(order: &Order) -> bool {
         && !order.has_event(&EventKind::Erased)
 }
 
-/// The amounts that staff can record as the payment, in cents: the one that is due, and that of the invoice, which the customer may
-/// have transferred before a credit note.
-fn payment_amounts(order: &Order) -> Vec<u64> {
-    let due = order.payment_due_cents();
-    let invoiced =
-        order.invoice().map(|invoice| order.document_amounts(invoice).total_cents()).filter(|cents| *cents > due);
-    std::iter::once(due)
-        .chain(invoiced)
-        .filter(|cents| *cents > 0 && (*cents == due || order.paid_cents() == 0))
-        .collect()
-}
-
 /// The copies of a book that the customer has got and not returned.
 pub fn returnable(order: &Order, item: ItemId) -> u32 {
     let line = order.open_lines().find(|line| line.item == item && order.fulfilment() == Fulfilment::Shipped);

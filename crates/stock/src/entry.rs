@@ -163,7 +163,7 @@ pub enum Op {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         item: Option<ItemId>,
         text: Text,
-        /// The same as a value. Entries of 0.3.0 and before have only the text.
+        /// The same as a value, if the entry has one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         note: Option<Note>,
         #[serde(rename = "why")]

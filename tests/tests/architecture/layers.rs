@@ -72,7 +72,7 @@ fn no_two_groups_of_the_shop_use_each_other() {
     let directory = crates()["shop"].directory.join("src");
     for (path, source) in sources(&directory) {
         let module = path.strip_prefix(&directory).expect("in its crate").with_extension("");
-        if module == Path::new("lib") || module == Path::new("start") {
+        if ["lib", "old_formats", "start"].map(Path::new).contains(&module.as_path()) {
             continue;
         }
         let file = path.display();

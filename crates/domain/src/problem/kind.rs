@@ -1,6 +1,6 @@
 //! The kinds of problems, and their names in JSON and logs.
 //!
-//! The names are public: clients of the API and replicas of other versions compare them, so they never change.
+//! The names are public: clients of the API compare them, so they never change.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
@@ -12,7 +12,7 @@ macro_rules! problem_kinds {
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum ProblemKind {
             $($(#[$doc])* $variant,)+
-            /// A kind of another version, with its name. It is passed on unchanged.
+            /// A name that is not in the list. It is passed on unchanged.
             Unknown(Box<str>),
         }
 

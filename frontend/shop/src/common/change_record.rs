@@ -1,8 +1,6 @@
 //! [`ChangeRecord`]: who changed which price, stock, setting or access. The journals of the catalogs store it.
 
-mod stored_notes;
-
-use domain::change::{Change, ChangePlace, Changed};
+use domain::change::{Change, ChangePlace};
 use domain::note::Note;
 use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem};
 use serve::task;
@@ -14,6 +12,8 @@ use wire::change::ChangeQuery;
 
 /// Delay before notes are offered to the catalogs again.
 const RETRY_DELAY: Duration = Duration::from_secs(2);
+/// The beginning of the stored text of [`Note::BackupDownloaded`], by which catalogs search for it.
+const DOWNLOAD_TEXT: &str = "Downloaded the backup ";
 /// Downloads in one request to a catalog.
 const DOWNLOAD_PAGE: u32 = 500;
 
@@ -49,17 +49,7 @@ impl ChangeRecord {
         limit: usize,
     ) -> Result<Vec<Change>, Problem> {
         let limit = u32::try_from(limit).unwrap_or(u32::MAX);
-        self.read(&ChangeQuery { item, before, limit, containing: None }).await
-    }
-
-    async fn read(&self, query: &ChangeQuery) -> Result<Vec<Change>, Problem> {
-        let mut changes = self.catalogs.changes(query).await?;
-        for change in &mut changes {
-            if let (Changed::Note(text), None) = (&change.what, &change.note) {
-                change.note = stored_notes::recognise(text);
-            }
-        }
-        Ok(changes)
+        self.catalogs.changes(&ChangeQuery { item, before, limit, containing: None }).await
     }
 
     /// Returns all downloads of backups, latest first. A catalog searches its whole record for them.
@@ -67,15 +57,11 @@ impl ChangeRecord {
     /// # Errors
     /// 503 if no catalog answers.
     pub async fn downloads(&self) -> Result<Vec<BackupDownload>, Problem> {
-        let mut query = ChangeQuery {
-            item: None,
-            before: None,
-            limit: DOWNLOAD_PAGE,
-            containing: Some(stored_notes::DOWNLOAD.into()),
-        };
+        let mut query =
+            ChangeQuery { item: None, before: None, limit: DOWNLOAD_PAGE, containing: Some(DOWNLOAD_TEXT.into()) };
         let mut downloads = Vec::new();
         loop {
-            let changes = self.read(&query).await?;
+            let changes = self.catalogs.changes(&query).await?;
             query.before = changes.get(DOWNLOAD_PAGE as usize - 1).map(|last| last.place);
             downloads.extend(changes.into_iter().filter_map(|change| {
                 let Note::BackupDownloaded(file) = change.note? else { return None };

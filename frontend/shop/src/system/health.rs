@@ -222,7 +222,6 @@ pub fn overdrawn_cards(catalogs: &Fleet) -> u64 {
     ready.filter_map(|seen| CatalogDetail::from_json(&seen.detail).overdrawn_cards).max().unwrap_or(0)
 }
 
-/// Catalogs of an earlier version report no alarm, and are left out.
 fn worst(details: impl Iterator<Item = Value>) -> StrandedAlarm {
     let alarms = details.filter_map(|detail| CatalogDetail::from_json(&detail).stranded);
     alarms.max_by_key(|alarm| alarm.units).unwrap_or_default()

@@ -76,8 +76,6 @@ texts! {
         introduction: en "Introduction", de "Einleitung";
         save_home: en "Save home page", de "Startseite speichern";
 
-        picks: en "Staff picks", de "Empfehlungen";
-        about: en "About page", de "Seite „Über uns“";
         pages_hint:
             en {
                 before: "You’ll find staff picks, the About page and the other sections of the home page under ",
