@@ -202,7 +202,7 @@ impl Sheets<'_> {
         }
         let column = column as usize;
         if column >= MAX_COLUMNS {
-            let reason = FileError::TooManyColumns(MAX_COLUMNS).into();
+            let reason = FileError::TooManyColumns(MAX_COLUMNS);
             return Err(Stop::Error(Message::at(&Position::Line(line), reason)));
         }
         self.row_bytes += value.text.len();
