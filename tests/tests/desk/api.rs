@@ -3,8 +3,8 @@
 use crate::small_shop;
 use reqwest::Method;
 use serde_json::json;
+use tests::ApiClient;
 use tests::service::{Service, orders};
-use tests::{ApiClient, hidden};
 
 #[tokio::test]
 async fn a_shipping_tool_works_orders_off_and_can_repeat_every_step() {

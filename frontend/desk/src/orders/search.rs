@@ -6,7 +6,6 @@ use super::list::query::{ListQuery, address, encode_pairs};
 use super::list::table::{OrderTable, read_page};
 use crate::access::Desk;
 use crate::page::{DeskFrame, PageResult, Section, ok_page};
-use actix_web::http::StatusCode;
 use askama::Template;
 use domain::code::Code;
 use domain::order::Order;
@@ -15,7 +14,7 @@ use session::Seen;
 use shop::books::browse::Book;
 use shop::order_reader::listing::OrderPage;
 use text::Link;
-use web::page::{cover_href, private_page, see_other};
+use web::page::{cover_href, see_other};
 use wire::search::SearchRequest;
 
 /// Maximum books on the page. The list of books has the others.
