@@ -49,7 +49,7 @@ impl ChangeRecord {
         limit: usize,
     ) -> Result<Vec<Change>, Problem> {
         let limit = u32::try_from(limit).unwrap_or(u32::MAX);
-        self.catalogs.changes(&ChangeQuery { item, before, limit, containing: None }).await
+        Ok(self.catalogs.changes(&ChangeQuery { item, before, limit, containing: None }).await?)
     }
 
     /// Returns all downloads of backups, latest first. A catalog searches its whole record for them.
