@@ -194,7 +194,7 @@ mod tests {
         let books = |seed| BookGenerator::new(50, seed).collect::<Vec<_>>();
         assert_eq!(books(7), books(7));
         assert_ne!(books(7), books(8));
-        // Pinned, so that later versions generate the same file.
+        // Pinned, so that a seed always gives the same file.
         let first = &books(7)[0].fields;
         assert_eq!(first.isbn.map(|isbn| isbn.to_string()).as_deref(), Some("9799000000004"));
         let description =

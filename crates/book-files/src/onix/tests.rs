@@ -184,7 +184,7 @@ fn a_bad_record_is_reported_and_the_next_one_is_read() {
         (record(&numbered("02", "0306406153"), "", "", ""), "record 1 (r), ISBN: \"0306406153\""),
         (record("", &titled(" "), "", ""), "record 1 (r), title: is empty"),
         (record("", "<ProductForm>BB</ProductForm>", "", ""), "record 1 (r), title: missing"),
-        (record("", &titled(&"x".repeat(1001)), "", ""), "record 1 (r), title: title has 1001"),
+        (record("", &titled(&"x".repeat(1001)), "", ""), "record 1 (r), title: title is too long: 1001"),
         (record("", "", "", &price.replace('5', "-5")), "record 1 (r), price: \"-5\""),
         (record("", "", "", &price.replace('5', "5.001")), "record 1 (r), price: \"5.001\""),
     ];
@@ -415,14 +415,14 @@ fn titles_have_their_volumes_and_texts_their_audience() {
 }
 
 #[test]
-fn one_wrong_character_never_loses_a_record() {
+fn one_wrong_character_never_loses_a_record_in_silence() {
     let ampersand = SAMPLE.replace("Lantern &amp; Quay", "Lantern & Quay");
     let latin: Vec<u8> =
         SAMPLE.replace("Łódź", "Caf\u{0}").bytes().map(|byte| if byte == 0 { 0xe9 } else { byte }).collect();
-    for file in [ampersand.as_bytes(), &latin] {
-        let rows = read_as(file, None);
-        assert!(rows.len() == 2 && rows.iter().all(Result::is_ok), "{rows:?}");
-    }
+    let rows = read_as(ampersand.as_bytes(), None);
+    assert!(rows.len() == 2 && rows.iter().all(Result::is_ok), "{rows:?}");
+    let error = read_as(&latin, None).remove(0).expect_err("mixed encodings");
+    assert!(error.starts_with("record 1") && error.contains("mixes encodings"), "{error}");
     // Every 31st byte, with one bit changed.
     for at in (0..SAMPLE.len()).step_by(31) {
         let mut bytes = SAMPLE.as_bytes().to_vec();

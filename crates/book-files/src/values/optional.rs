@@ -195,7 +195,7 @@ mod tests {
         let (form, warning) = format("scroll");
         assert!(
             form.is_none()
-                && warning.expect("told").to_string().starts_with("\"scroll\" was left out: a format must be")
+                && warning.expect("told").to_string().starts_with("\"scroll\" was left out: the format must be")
         );
     }
 
