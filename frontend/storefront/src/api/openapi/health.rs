@@ -24,6 +24,7 @@ fn readyz() -> Described {
     let ready = Ready {
         ready: true,
         replica: "frontend".into(),
+        version: serve::version::VERSION.into(),
         cluster: "0123456789abcdef0123456789abcdef".into(),
         uptime_ms: 61_000,
         roster: "1f3a9c5e7b2d4f60".into(),
