@@ -4,7 +4,7 @@ use domain::calendar::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::fmt::{self, Write as _};
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 
 pub(super) struct LogLine {
     /// Since 1970.
