@@ -3,7 +3,6 @@
 use crate::browser::Browser;
 use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
-use crdt::Content;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

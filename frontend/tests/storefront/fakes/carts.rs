@@ -52,10 +52,6 @@ impl World {
     }
 
     /// Returns a cart replica's copy of an object.
-    pub(crate) fn object(&self, replica: &str, key: &Key) -> Option<Object> {
-        self.objects.lock().get(replica)?.get(key).cloned()
-    }
-
     /// Returns the number of objects that have an account or a reference to one, as all cart replicas together know them.
     pub(crate) fn account_objects(&self) -> usize {
         let has_address = |object: &&Object| match object.content() {
