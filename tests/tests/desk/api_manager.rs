@@ -3,6 +3,7 @@
 use crate::small_shop;
 use reqwest::Method;
 use serde_json::{Value, json};
+use tests::endpoints::{Bodies, endpoints};
 use tests::service::Service;
 use tests::trade::{PlacedOrder, address};
 use tests::{Answer, ApiClient};
@@ -95,7 +96,8 @@ async fn no_older_role_gains_rights() {
             .iter()
             .any(|part| path.contains(part))
     };
-    let mut routes = frontend::endpoints();
+    let bodies = Bodies::from_shop(&service.shop).await;
+    let mut routes = endpoints().to_vec();
     routes.retain(|route| route.path.starts_with("/api/v1/desk") && is_new(&route.path));
     assert!(routes.len() >= 11, "{routes:?}");
     for route in routes {
@@ -107,7 +109,7 @@ async fn no_older_role_gains_rights() {
             .replace("{id}", "1")
             .replace("{file}", "stock.csv");
         for method in route.methods.iter().filter(|method| **method != "HEAD") {
-            let body = serde_json::from_str(&route.example).unwrap_or_default();
+            let body = serde_json::from_str(&bodies.get(&route)).unwrap_or_default();
             api.send(method.parse().expect("a method"), &path, "a", &body).await.is_problem(403, "wrong-role");
         }
     }

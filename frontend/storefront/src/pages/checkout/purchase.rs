@@ -135,7 +135,7 @@ impl CheckoutVisit<'_> {
         visitor::limit_orders(self.request, self.shop).map_err(|error| self.retry_page(error.into()))?;
         // No basket has this total. So nothing is bought, but a repeated form still finds the order that has emptied its cards.
         let total = if has_cards_as_shown { total } else { u64::MAX };
-        self.buy(key, recipient, total).await
+        Box::pin(self.buy(key, recipient, total)).await
     }
 
     /// Buys at this total in cents, and shows the order or the reason why there is none.
