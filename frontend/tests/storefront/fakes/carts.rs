@@ -51,7 +51,6 @@ impl World {
         *self.objects.lock() = replicas.into();
     }
 
-    /// Returns a cart replica's copy of an object.
     /// Returns the number of objects that have an account or a reference to one, as all cart replicas together know them.
     pub(crate) fn account_objects(&self) -> usize {
         let has_address = |object: &&Object| match object.content() {
