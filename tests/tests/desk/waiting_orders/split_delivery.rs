@@ -387,7 +387,7 @@ impl<'a> Purchase<'a> {
         match self.payment {
             Payment::Invoice => (),
             Payment::InAdvance => {
-                drop(part.order.submit(service, "/bookings", &payment(&typed_amount(part.total()))).await)
+                part.order.submit(service, "/bookings", &payment(&typed_amount(part.total()))).await;
             }
             // These are left to become overdue.
             Payment::Online => return None,
