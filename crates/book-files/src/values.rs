@@ -20,6 +20,8 @@ pub(super) use language::language;
 pub(super) use price::{computed_price, decimal_sign, price};
 pub(super) use units::units;
 
+use unicode_normalization::{UnicodeNormalization, is_nfc};
+
 /// Placeholders that databases and spreadsheets write for an empty field.
 const NOTHING: [&str; 9] = ["null", "nan", "n/a", "#n/a", "\\n", "nil", "none", "(null)", "<null>"];
 
@@ -35,6 +37,11 @@ pub(super) fn bare(cell: &str) -> &str {
 /// Whether a text has only visible ASCII characters and blanks. Without an early end, this tests many bytes at a time.
 pub(crate) fn is_printable_ascii(text: &str) -> bool {
     text.bytes().fold(true, |is_printable, byte| is_printable & matches!(byte, b' '..=b'~'))
+}
+
+/// Joins accents to their letters, which macOS may store apart. Otherwise an author would have two spellings that look alike.
+pub(super) fn composed(text: String) -> String {
+    if text.is_ascii() || is_nfc(&text) { text } else { text.nfc().collect() }
 }
 
 /// Whether a cell says that it is empty.

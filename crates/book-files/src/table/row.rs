@@ -242,6 +242,8 @@ impl<'a> Row<'a> {
             "description" => markup::text(text),
             _ => markup::line_of(text),
         };
+        // A cover's address must stay as it is.
+        let text = if name == "cover" { text } else { values::composed(text) };
         self.noted(name, read(&text))
     }
 
@@ -250,7 +252,7 @@ impl<'a> Row<'a> {
         if text.chars().any(|letter| letter.is_control() && !letter.is_whitespace()) {
             return Err(self.bad("title", ValueError::ControlCharacter.into()));
         }
-        let title = markup::line_of(text);
+        let title = values::composed(markup::line_of(text));
         match title.chars().count() {
             0 => Ok(None),
             length if length > MAX_TITLE => Err(self.bad("title", ValueError::Length(length, MAX_TITLE).into())),

@@ -100,6 +100,12 @@ fn texts_have_no_markup_and_no_signs_for_nothing() {
 }
 
 #[test]
+fn accents_are_joined_to_their_letters() {
+    let fields = good("sku,title,authors\n1,Cafe\u{301},Anai\u{308}s Nin\n").remove(0).fields;
+    assert_eq!((fields.title.as_deref(), fields.authors.as_deref()), (Some("Café"), Some("Anaïs Nin")));
+}
+
+#[test]
 fn each_error_names_its_line_and_column() {
     let header = "id,title,authors,year,language,topic,price,units,isbn,publisher,published,format,description";
     for (row, expected) in [
