@@ -40,10 +40,10 @@ mod tests {
 
     #[test]
     fn a_session_of_format_3_keeps_its_cart_and_its_member() {
-        let guest = Session::decode(&cookie(&[&[3], &[7; 16], &[0], &[0], &[3]])).expect("a guest");
+        let guest = Session::decode(&cookie(&[&[3], &[7; 16], &[0], &[0], &[3], &[0]])).expect("a guest");
         assert_eq!((guest.id, guest.member(), guest.in_cart()), (Uuid::from_bytes([7; 16]), None, Some(2)));
 
-        let member = cookie(&[&[3], &[7; 16], &[1], &[8; 64], &[1], &[9; 16], &[3]]);
+        let member = cookie(&[&[3], &[7; 16], &[1], &[8; 64], &[1], &[9; 16], &[3], &[0]]);
         let session = Session::decode(&member).expect("a member");
         assert_eq!(session.member().map(|member| member.account), Some(Uuid::from_bytes([8; 16])));
         assert_eq!((session.joins(), session.in_cart()), (&[Uuid::from_bytes([9; 16])][..], Some(2)));
