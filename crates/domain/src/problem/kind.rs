@@ -332,7 +332,8 @@ mod tests {
     const NAMES: &str = "
         missing invalid broken-body broken-form broken-json wrong-media-type too-large too-slow too-often order-limit
         too-many-watchers no-host no-such-address method-not-allowed other-use refused internal not-encrypted no-token
-        wrong-token no-cluster another-cluster not-meant no-session not-yours not-signed-in wrong-role starting stopping
+        wrong-token no-cluster another-cluster not-meant no-session not-yours not-signed-in wrong-role
+        other-version starting stopping
         handed-over ended
         busy not-now expired unreachable no-answer member-missing disk-full no-database unreadable not-taken
         no-such-item no-longer-sold no-such-title no-such-topic no-such-cover other-book no-catalog search-building home-away
