@@ -4,6 +4,7 @@ use crate::accent::Rgb;
 use crate::picture::{Picture, PictureError, fit};
 use std::fmt;
 use std::str::FromStr;
+use strum::{EnumString, IntoStaticStr};
 
 /// The box of the stored picture, in pixels. That is more than 300 dpi on an invoice.
 const STORED_SIZE: (usize, usize) = (960, 384);
@@ -128,7 +129,8 @@ impl FromStr for Logo {
 }
 
 /// A picture that is made from the stored one. Each is a PNG file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Rendition {
     /// The stored picture itself, for documents.
     Print,
@@ -137,30 +139,24 @@ pub enum Rendition {
     /// For a mail. It is opaque, because mail programs darken backgrounds.
     Mail,
     /// The icon of a browser's tab.
+    #[strum(serialize = "icon-64")]
     Favicon,
     /// The icon of the installed shop.
+    #[strum(serialize = "icon-192")]
     Icon,
     /// A larger one, whose corners a phone may cut off.
+    #[strum(serialize = "icon-512")]
     MaskableIcon,
 }
 
 impl Rendition {
-    const ALL: [Self; 6] = [Self::Print, Self::Page, Self::Mail, Self::Favicon, Self::Icon, Self::MaskableIcon];
-
     /// Its name in addresses.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Print => "print",
-            Self::Page => "page",
-            Self::Mail => "mail",
-            Self::Favicon => "icon-64",
-            Self::Icon => "icon-192",
-            Self::MaskableIcon => "icon-512",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|rendition| rendition.name() == name)
+        name.parse().ok()
     }
 
     /// Makes this rendition of a stored picture.
@@ -232,11 +228,15 @@ mod tests {
 
     #[test]
     fn a_wide_logo_stands_for_the_name_and_has_square_icons() {
+        use Rendition::{Favicon, Icon, Mail, MaskableIcon, Page, Print};
         let (logo, png) = Logo::from_upload(&bar(BLUE, CLEAR)).expect("a logo");
         assert_eq!(logo.to_string(), format!("{} 300x100 named", LogoHash::from_file(&png)));
         assert_eq!(logo.to_string().parse(), Ok(logo));
         let size = |rendition: Rendition| Picture::decode(&rendition.render(&png).expect("drawn")).expect("PNG").size();
-        assert_eq!(Rendition::ALL.map(size), [(300, 100), (288, 96), (288, 96), (64, 64), (192, 192), (512, 512)]);
+        assert_eq!(
+            [Print, Page, Mail, Favicon, Icon, MaskableIcon].map(size),
+            [(300, 100), (288, 96), (288, 96), (64, 64), (192, 192), (512, 512)]
+        );
     }
 
     #[test]

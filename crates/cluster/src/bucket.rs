@@ -3,6 +3,7 @@
 use crate::line::{self, Setting};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
 use url::Url;
 
 /// The quotation marks that mails and editors put around a value, and the invisible characters that come with a copy.
@@ -11,31 +12,28 @@ const NOISE: &str = "\"'`“”„‘’«»\u{200b}\u{200e}\u{200f}\u{feff}";
 const MAX_BYTES: usize = 255;
 
 /// One of the values that lead to a bucket.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr)]
 pub enum BucketField {
+    #[strum(serialize = "backup_s3_endpoint")]
     Endpoint,
+    #[strum(serialize = "backup_s3_bucket")]
     Name,
+    #[strum(serialize = "backup_s3_region")]
     Region,
+    #[strum(serialize = "backup_s3_key_id")]
     KeyId,
+    #[strum(serialize = "backup_s3_secret")]
     Secret,
 }
 
 impl BucketField {
-    pub const ALL: [Self; 5] = [Self::Endpoint, Self::Name, Self::Region, Self::KeyId, Self::Secret];
-
     /// Its key in `env.cfg` and in a recovery file.
-    pub const fn key(self) -> &'static str {
-        match self {
-            Self::Endpoint => "backup_s3_endpoint",
-            Self::Name => "backup_s3_bucket",
-            Self::Region => "backup_s3_region",
-            Self::KeyId => "backup_s3_key_id",
-            Self::Secret => "backup_s3_secret",
-        }
+    pub fn key(self) -> &'static str {
+        self.into()
     }
 
     pub(crate) fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|field| field.key() == key)
+        key.parse().ok()
     }
 
     pub const fn is_optional(self) -> bool {
@@ -104,7 +102,7 @@ impl BucketSettings {
 
     /// Returns the lines for [`Self::from_lines`].
     pub fn lines(&self) -> impl Iterator<Item = String> {
-        let fields = BucketField::ALL.into_iter().filter(|field| !self.get(*field).is_empty());
+        let fields = BucketField::iter().filter(|field| !self.get(*field).is_empty());
         fields.map(|field| format!("{}='{}'", field.key(), self.get(field)))
     }
 
@@ -133,7 +131,7 @@ impl BucketSettings {
     }
 
     pub(crate) fn check_complete(&self) -> Result<(), InvalidBucketField> {
-        let missing = BucketField::ALL.into_iter().find(|field| !field.is_optional() && self.get(*field).is_empty());
+        let missing = BucketField::iter().find(|field| !field.is_optional() && self.get(*field).is_empty());
         missing.map_or(Ok(()), |field| Err(InvalidBucketField(field)))
     }
 }

@@ -6,11 +6,13 @@
 
 use std::fmt;
 use std::str::FromStr;
+use strum::{Display, IntoStaticStr};
 
 use thiserror::Error;
 
 /// A kind of process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Display, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Tier {
     /// Web pages and the JSON API. It stores no data.
     Frontend,
@@ -26,13 +28,8 @@ impl Tier {
     pub const START_ORDER: [Self; 4] = [Self::Catalog, Self::Order, Self::Cart, Self::Frontend];
 
     /// Returns the name in `env.cfg`, file names and commands: `frontend`, `catalog`, `order` or `cart`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Frontend => "frontend",
-            Self::Catalog => "catalog",
-            Self::Order => "order",
-            Self::Cart => "cart",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// Whether the name of the first replica has no letter.
@@ -64,12 +61,6 @@ impl Tier {
         } else {
             format!("`{tier}A` to `{tier}Z`")
         }
-    }
-}
-
-impl fmt::Display for Tier {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(self.as_str())
     }
 }
 

@@ -22,6 +22,7 @@ use crate::gift_card::CodeEnding;
 use crate::{DAY_MS, NotValid, OperatorName, OrderId, OrderNumber, Problem, ProblemKind, range};
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
+use strum::IntoStaticStr;
 use uuid::Uuid;
 
 /// How long an expired card can be used again after a refund to it, in milliseconds: 30 days.
@@ -80,8 +81,9 @@ impl Card {
 }
 
 /// Why a gift card was issued.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum CardOrigin {
     /// A customer paid for it.
     Sold,
@@ -98,13 +100,8 @@ impl CardOrigin {
     pub const BY_HAND: [Self; 3] = [Self::Sold, Self::StoreCredit, Self::Replacement];
 
     /// The name as in JSON, forms and reports.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Sold => "sold",
-            Self::StoreCredit => "store-credit",
-            Self::Replacement => "replacement",
-            Self::Imported => "imported",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
@@ -134,8 +131,9 @@ impl Purpose {
 }
 
 /// Why a card is blocked.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum BlockReason {
     /// It is lost or stolen, so its holder gets another one.
     Lost,
@@ -150,12 +148,8 @@ impl BlockReason {
     pub const BY_HAND: [Self; 2] = [Self::Lost, Self::Suspicion];
 
     /// The name as in JSON and forms.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Lost => "lost",
-            Self::Suspicion => "suspicion",
-            Self::Unpaid => "unpaid",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

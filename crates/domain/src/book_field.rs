@@ -7,9 +7,9 @@ use crate::calendar::Date;
 use crate::supplier::Supplier;
 use crate::tax::TaxClass;
 use crate::{Condition, Cover, Format, Isbn, ItemState, Money, Published, work};
-use serde::de::value::{Error, StrDeserializer};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
+use strum::{EnumString, IntoStaticStr};
 
 /// Calls the macro `$do` with a row for each stored field: its name, its type and its [`BookField`].
 ///
@@ -102,8 +102,9 @@ pub const MAX_DESCRIPTION: usize = 4000;
 
 /// A field, as files, forms and the record of changes name it. Of several texts that are too long, the first in this order is
 /// reported.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 pub enum BookField {
     Title,
     Subtitle,
@@ -120,6 +121,7 @@ pub enum BookField {
     Supply,
     Shelf,
     #[serde(rename = "manufacturer_contact")]
+    #[strum(serialize = "manufacturer_contact")]
     Manufacturer,
     Handle,
     ConditionNote,
@@ -138,6 +140,7 @@ pub enum BookField {
     Expected,
     OnSale,
     #[serde(rename = "sale_price")]
+    #[strum(serialize = "sale_price")]
     Promotion,
     UnfixedPrice,
     StockOnly,
@@ -145,48 +148,12 @@ pub enum BookField {
 }
 
 impl BookField {
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Id => "id",
-            Self::Isbn => "isbn",
-            Self::Sku => "sku",
-            Self::Title => "title",
-            Self::Authors => "authors",
-            Self::Price => "price",
-            Self::Units => "units",
-            Self::Topic => "topic",
-            Self::Publisher => "publisher",
-            Self::Published => "published",
-            Self::Year => "year",
-            Self::Language => "language",
-            Self::Format => "format",
-            Self::Description => "description",
-            Self::TaxClass => "tax_class",
-            Self::Shelf => "shelf",
-            Self::Cover => "cover",
-            Self::Archived => "archived",
-            Self::Condition => "condition",
-            Self::ConditionNote => "condition_note",
-            Self::Manufacturer => "manufacturer_contact",
-            Self::Supply => "supply",
-            Self::Expected => "expected",
-            Self::OnSale => "on_sale",
-            Self::Subtitle => "subtitle",
-            Self::Series => "series",
-            Self::Volume => "volume",
-            Self::Handle => "handle",
-            Self::Translator => "translator",
-            Self::Illustrator => "illustrator",
-            Self::Edition => "edition",
-            Self::Promotion => "sale_price",
-            Self::UnfixedPrice => "unfixed_price",
-            Self::StockOnly => "stock_only",
-            Self::Promised => "promised",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::deserialize(StrDeserializer::<Error>::new(name)).ok()
+        name.parse().ok()
     }
 
     /// Maximum characters of a line of text. The description is limited in bytes instead.

@@ -7,6 +7,7 @@ use crate::online_payment::{Dispute, DisputeState, Obstacle, PaymentEvent, Provi
 use crate::order::Order;
 use crate::range;
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 /// A payment or a refund. Two equal ones are one, so a form that is sent twice counts once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -35,8 +36,9 @@ pub enum Direction {
 }
 
 /// How money was paid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum Method {
     /// In cash.
     Cash,
@@ -58,16 +60,8 @@ impl Method {
     pub const BY_HAND: [Self; 4] = [Self::Cash, Self::Card, Self::Transfer, Self::Cheque];
 
     /// The name as in JSON, forms and reports.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Cash => "cash",
-            Self::Card => "card",
-            Self::Transfer => "transfer",
-            Self::Cheque => "cheque",
-            Self::Online => "online",
-            Self::GiftCard => "gift-card",
-            Self::StoreCredit => "store-credit",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// Whether staff can record and reverse money that has moved in this way.

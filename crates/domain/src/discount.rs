@@ -9,6 +9,7 @@ use crate::{Money, NotValid};
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 use std::{fmt, str::FromStr};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 use unicode_normalization::UnicodeNormalization as _;
 
 /// The regular price of a copy that was sold for less.
@@ -92,8 +93,11 @@ impl fmt::Display for CodeName {
 }
 
 /// Why staff have given a discount.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr,
+)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum DiscountReason {
     Teacher,
     BookGroup,
@@ -106,29 +110,9 @@ pub enum DiscountReason {
 }
 
 impl DiscountReason {
-    pub const ALL: [Self; 8] = [
-        Self::Teacher,
-        Self::BookGroup,
-        Self::RegularCustomer,
-        Self::Staff,
-        Self::Library,
-        Self::School,
-        Self::Damaged,
-        Self::Other,
-    ];
-
     /// Its name in forms and reports.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Teacher => "teacher",
-            Self::BookGroup => "book-group",
-            Self::RegularCustomer => "regular-customer",
-            Self::Staff => "staff",
-            Self::Library => "library",
-            Self::School => "school",
-            Self::Damaged => "damaged",
-            Self::Other => "other",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

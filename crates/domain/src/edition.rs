@@ -4,6 +4,7 @@ use crate::calendar::Date;
 use crate::message::ValueError;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
+use strum::{Display, IntoStaticStr, VariantArray};
 
 /// The publication date of an edition, as precise as known: a year, a month or a day.
 ///
@@ -109,9 +110,24 @@ impl From<Published> for String {
 
 /// The format of an edition. The list is short, because customers and operators choose from it; the more exact codes of the
 /// book trade are mapped to it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    Display,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum Format {
     /// A book with a hard cover.
     Hardback,
@@ -132,17 +148,6 @@ pub enum Format {
 }
 
 impl Format {
-    pub const ALL: [Self; 8] = [
-        Self::Hardback,
-        Self::Paperback,
-        Self::BoardBook,
-        Self::EBook,
-        Self::Audio,
-        Self::Map,
-        Self::SheetMusic,
-        Self::Other,
-    ];
-
     /// Returns the format for a code of ONIX list 150; [`Format::Other`] if the code is unknown.
     pub fn of_onix(code: &str) -> Self {
         match code.trim().as_bytes() {
@@ -172,29 +177,14 @@ impl Format {
     }
 
     fn as_str(self) -> &'static str {
-        match self {
-            Self::Hardback => "hardback",
-            Self::Paperback => "paperback",
-            Self::BoardBook => "board-book",
-            Self::EBook => "e-book",
-            Self::Audio => "audio",
-            Self::Map => "map",
-            Self::SheetMusic => "sheet-music",
-            Self::Other => "other",
-        }
-    }
-}
-
-impl fmt::Display for Format {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(self.as_str())
+        self.into()
     }
 }
 
 impl FromStr for Format {
     type Err = ValueError;
     fn from_str(text: &str) -> Result<Self, ValueError> {
-        let named = Self::ALL.into_iter().find(|format| format.as_str().eq_ignore_ascii_case(text));
+        let named = Self::VARIANTS.iter().copied().find(|format| format.as_str().eq_ignore_ascii_case(text));
         named.ok_or(ValueError::Format)
     }
 }
@@ -224,7 +214,7 @@ mod tests {
 
     #[test]
     fn a_format_has_the_same_name_as_in_json_and_is_read_from_it() {
-        for format in Format::ALL {
+        for &format in Format::VARIANTS {
             assert_eq!(serde_json::to_value(format).expect("a text"), format.to_string());
             assert_eq!(format.to_string().parse(), Ok(format));
             assert_eq!(Format::of_onix(format.onix()), format);

@@ -9,11 +9,28 @@ use crate::sale::{SaleRef, SoldLine};
 use crate::waiting::WaitingStep;
 use crate::{ItemId, OperatorName, OrderId, range};
 use serde::{Deserialize, Serialize};
+use strum::{Display, IntoStaticStr, VariantArray};
 
 /// The fulfilment state of an order.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    Display,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "kebab-case")]
 pub enum Fulfilment {
     /// Sold.
     #[default]
@@ -27,9 +44,6 @@ pub enum Fulfilment {
 }
 
 impl Fulfilment {
-    /// All states, in their order.
-    pub const ALL: [Self; 4] = [Self::Placed, Self::Packed, Self::Cancelled, Self::Shipped];
-
     /// The possible next states.
     pub fn next(self) -> &'static [Self] {
         match self {
@@ -41,18 +55,7 @@ impl Fulfilment {
 
     /// The name as in JSON.
     pub fn as_str(self) -> &'static str {
-        match self {
-            Self::Placed => "placed",
-            Self::Packed => "packed",
-            Self::Cancelled => "cancelled",
-            Self::Shipped => "shipped",
-        }
-    }
-}
-
-impl std::fmt::Display for Fulfilment {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(self.as_str())
+        self.into()
     }
 }
 
@@ -60,7 +63,7 @@ impl std::str::FromStr for Fulfilment {
     type Err = crate::NotValid;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let found = Self::ALL.into_iter().find(|one| one.as_str() == text);
+        let found = Self::VARIANTS.iter().copied().find(|one| one.as_str() == text);
         found.ok_or(crate::NotValid("an order's state must be placed, packed, shipped or cancelled"))
     }
 }
@@ -150,14 +153,14 @@ mod tests {
 
     #[test]
     fn every_step_leads_to_a_later_state() {
-        for from in Fulfilment::ALL {
+        for &from in Fulfilment::VARIANTS {
             assert!(from.next().iter().all(|to| *to > from), "{from}");
         }
     }
 
     #[test]
     fn a_state_is_read_as_it_was_written() {
-        for one in Fulfilment::ALL {
+        for &one in Fulfilment::VARIANTS {
             assert_eq!(one.as_str().parse(), Ok(one));
             assert_eq!(serde_json::to_string(&one).expect("JSON"), format!("\"{one}\""));
         }

@@ -9,13 +9,29 @@ use crate::event::EventKind;
 use crate::order::Order;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 pub use class::TaxClass;
 pub use rate::TaxRate;
 
 /// Why a supply has no tax. Invoices have to name it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum Exemption {
     /// The goods leave the shop's tax territory.
     Export,
@@ -32,25 +48,9 @@ pub enum Exemption {
 }
 
 impl Exemption {
-    pub const ALL: [Self; 6] = [
-        Self::Export,
-        Self::IntraCommunity,
-        Self::ReverseCharge,
-        Self::SmallBusiness,
-        Self::ZeroRated,
-        Self::ExemptCustomer,
-    ];
-
     /// The name as in JSON, forms and reports.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Export => "export",
-            Self::IntraCommunity => "intra-community",
-            Self::ReverseCharge => "reverse-charge",
-            Self::SmallBusiness => "small-business",
-            Self::ZeroRated => "zero-rated",
-            Self::ExemptCustomer => "exempt-customer",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// Whether the invoice has to name the customer's VAT number.

@@ -5,6 +5,7 @@ use cluster::{BucketField, BucketSettings, ClusterId, InvalidBucketField};
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
+use strum::IntoEnumIterator as _;
 
 const SHOP_KEY: &str = "shop=";
 const INSTRUCTIONS: &str = "\
@@ -29,7 +30,7 @@ impl RecoveryFile {
     pub fn parse(bytes: &[u8]) -> Option<Result<Self, InvalidBucketField>> {
         let text = readable_text(bytes);
         let shop = text.lines().find_map(|line| line.trim().strip_prefix(SHOP_KEY)?.trim().parse().ok());
-        let is_recovery_file = BucketField::ALL.iter().any(|field| text.contains(field.key()));
+        let is_recovery_file = BucketField::iter().any(|field| text.contains(field.key()));
         is_recovery_file.then(|| BucketSettings::from_lines(&text).map(|bucket| Self { bucket, shop }))
     }
 

@@ -49,6 +49,7 @@ impl RecoveryRecord {
 mod tests {
     use super::*;
     use cluster::{BucketField, BucketSettings};
+    use strum::IntoEnumIterator as _;
 
     #[test]
     fn a_file_fits_until_the_bucket_changes_or_a_recipient_goes() {
@@ -58,7 +59,7 @@ mod tests {
         };
         let record = RecoveryRecord::new(&target("a,b"));
         assert_eq!(["b,a", "a,b,c", "a", "c"].map(|keys| record.fits(&target(keys))), [true, true, false, false]);
-        for field in BucketField::ALL {
+        for field in BucketField::iter() {
             let mut other = target("a,b");
             other.bucket.set(field, "other").expect("a valid value");
             assert!(!record.fits(&other), "{field:?}");

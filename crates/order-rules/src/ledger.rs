@@ -222,6 +222,7 @@ mod tests {
     use domain::sale::SoldLine;
     use domain::{Buyer, Fulfilment, ItemId, Money, OperatorName, Quantity};
     use proptest::prelude::*;
+    use strum::VariantArray as _;
 
     fn placed(actor: u128, seq: u64) -> RecordedSale {
         let line = SoldLine {
@@ -245,7 +246,7 @@ mod tests {
     }
 
     fn step(actor: u128, to: Fulfilment) -> FulfilmentStep {
-        let nth = Fulfilment::ALL.iter().position(|one| *one == to).expect("one of all");
+        let nth = Fulfilment::VARIANTS.iter().position(|one| *one == to).expect("one of all");
         FulfilmentStep {
             at: SaleRef { actor: ActorId::from_bits(actor), seq: 10 + nth as u64 },
             to,
@@ -328,7 +329,7 @@ mod tests {
             let fold = |sales: &[Heard]| {
                 let mut ledger = Ledger::default();
                 for (seq, (actor, at, confirmed, taken)) in (1_u64..).zip(sales) {
-                    let advances = taken.map(|(by, to)| step(by, Fulfilment::ALL[to])).into_iter().collect();
+                    let advances = taken.map(|(by, to)| step(by, Fulfilment::VARIANTS[to])).into_iter().collect();
                     let op = Op::Place { recorded: RecordedSale { advances, ..placed(*actor, *at) }, confirmed: *confirmed };
                     ledger.apply(ActorId::from_bits(9), seq, op);
                 }

@@ -23,6 +23,7 @@ use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OrderNumber};
 use serde::{Deserialize, Serialize};
+use strum::VariantArray as _;
 
 /// A list of orders.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,7 +70,7 @@ impl Tab {
     pub fn all() -> impl Iterator<Item = Self> {
         Self::MAIN
             .into_iter()
-            .chain(Fulfilment::ALL.map(Self::State))
+            .chain(Fulfilment::VARIANTS.iter().copied().map(Self::State))
             .chain(ToDo::ALL.map(Self::ToDo))
             .chain([Self::CustomerEdited])
     }

@@ -18,6 +18,7 @@ use domain::order::Order;
 use domain::{DAY_MS, Fulfilment, ItemId, MINUTE_MS, WEEK_MS};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use strum::IntoStaticStr;
 
 /// Time for which a mail waits for a document that is due. The request that made it due is usually issuing it.
 const DOCUMENT_WAIT_MS: u64 = 3_000;
@@ -96,8 +97,9 @@ impl Task {
 }
 
 /// A reason for staff to look at an order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum ToDo {
     /// The customer withdrew, and not all withdrawn copies have a recorded return.
     Withdrawal,
@@ -150,24 +152,8 @@ impl ToDo {
         Self::Reshelve,
     ];
 
-    pub const fn queue(self) -> &'static str {
-        match self {
-            Self::Withdrawal => "withdrawal",
-            Self::Refund => "refund",
-            Self::Payment => "payment",
-            Self::AdvancePayment => "advance-payment",
-            Self::UnevenPayment => "uneven-payment",
-            Self::RefusedMail => "refused-mail",
-            Self::WaitingMail => "waiting-mail",
-            Self::DocumentAwaitsSettings => "document-awaits-settings",
-            Self::DocumentAwaitsCustomer => "document-awaits-customer",
-            Self::MissingFont => "missing-font",
-            Self::Reshelve => "reshelve",
-            Self::PutAside => "put-aside",
-            Self::LongWait => "long-wait",
-            Self::Consent => "consent",
-            Self::Conflict => "conflict",
-        }
+    pub fn queue(self) -> &'static str {
+        self.into()
     }
 
     /// Whether this reason applies to the order.

@@ -3,6 +3,7 @@
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sql::{Data, each, first, json, read_json};
+use strum::IntoStaticStr;
 
 /// The table of facts, for every tier and both databases.
 pub const FACT_TABLE: &str = include_str!("../tables/3_facts.sql");
@@ -15,7 +16,8 @@ const TABLE_IN_FILE: &str = "select name from sqlite_schema where type = 'table'
 const SHARED_TABLE: &str = "select 1 where to_regclass(?1) is not null";
 
 /// A fact about the data. Its value is stored as JSON.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Fact {
     /// The fingerprint of the secret on which the data of customers depends.
     Secret,
@@ -49,19 +51,8 @@ pub(crate) struct CopyMark {
 }
 
 impl Fact {
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Secret => "secret",
-            Self::Moved => "moved",
-            Self::UnfinishedCopy => "unfinished-copy",
-            Self::UnfinishedRestore => "unfinished-restore",
-            Self::Generation => "generation",
-            Self::Currency => "currency",
-            Self::Restored => "restored",
-            Self::Loss => "loss",
-            Self::Handovers => "handovers",
-            Self::Heirs => "heirs",
-        }
+    pub(crate) fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Reads the value, if the data has one.

@@ -6,6 +6,7 @@ use crate::query::Query;
 use crate::special_terms;
 use domain::{Format, Money, NotValid, Problem, work};
 use std::str::FromStr;
+use strum::{IntoStaticStr, VariantArray};
 use wire::search::SearchRequest;
 
 /// Maximum books on one page.
@@ -50,14 +51,17 @@ impl Group {
 }
 
 /// The order of the results.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Sort {
     /// Best match first. Without words, books are sorted by id, and titles by stock and year.
     #[default]
     Relevance,
     /// Lowest price first.
+    #[strum(serialize = "price")]
     PriceUp,
     /// Highest price first.
+    #[strum(serialize = "-price")]
     PriceDown,
     /// By title.
     Title,
@@ -68,19 +72,9 @@ pub enum Sort {
 }
 
 impl Sort {
-    pub const ALL: [Self; 6] =
-        [Self::Relevance, Self::PriceUp, Self::PriceDown, Self::Title, Self::Newest, Self::Volume];
-
     /// Returns its name in a URL.
     pub fn name(self) -> &'static str {
-        match self {
-            Self::Relevance => "relevance",
-            Self::PriceUp => "price",
-            Self::PriceDown => "-price",
-            Self::Title => "title",
-            Self::Newest => "newest",
-            Self::Volume => "volume",
-        }
+        self.into()
     }
 }
 
@@ -88,7 +82,7 @@ impl FromStr for Sort {
     type Err = NotValid;
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        let named = Self::ALL.into_iter().find(|sort| sort.name() == text);
+        let named = Self::VARIANTS.iter().copied().find(|sort| sort.name() == text);
         named.ok_or(NotValid("the sort order must be relevance, price, -price, title, newest or volume"))
     }
 }

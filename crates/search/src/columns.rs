@@ -12,6 +12,7 @@ use domain::work::NO_VOLUME;
 use domain::{Format, ItemId};
 use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
+use strum::VariantArray as _;
 use tantivy::columnar::StrColumn;
 use tantivy::{SegmentReader, TantivyError};
 
@@ -81,9 +82,12 @@ impl Counted {
     }
 }
 
-/// Returns the place of a format in [`Format::ALL`], from 1; 0 for an unknown one.
+/// Returns the place of a format in [`Format`], from 1; 0 for an unknown one.
 pub(crate) fn format_number(format: Option<Format>) -> u8 {
-    (1..).zip(Format::ALL).find_map(|(number, other)| (Some(other) == format).then_some(number)).unwrap_or(0)
+    (1..)
+        .zip(Format::VARIANTS.iter().copied())
+        .find_map(|(number, other)| (Some(other) == format).then_some(number))
+        .unwrap_or(0)
 }
 
 /// The data of a book for sorting.

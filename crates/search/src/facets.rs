@@ -29,7 +29,7 @@ pub struct Facets {
     pub available: u64,
     /// Number of books that are sold out.
     pub sold_out: u64,
-    /// By format, in the order of [`Format::ALL`], without formats that no book has.
+    /// By format, in the order of [`Format`], without formats that no book has.
     pub formats: Vec<(Format, u64)>,
     /// Number of used books.
     pub used: u64,

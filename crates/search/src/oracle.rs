@@ -13,6 +13,7 @@ use crate::stages;
 use domain::{Format, topic, work};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
+use strum::VariantArray as _;
 
 /// The words of a book, each with its best position, and its special terms.
 type BookWords = BTreeMap<String, WordPosition>;
@@ -163,7 +164,7 @@ fn facets(ask: &IndexRequest, matching: &[(&Document, Match)]) -> Facets {
         *(if book.used { &mut facets.used } else { &mut facets.not_used }) += 1;
     }
     let with_format = |format| among(|fails| fails.format).filter(|book| book.format == Some(format)).count() as u64;
-    let formats = Format::ALL.into_iter().map(|format| (format, with_format(format)));
+    let formats = Format::VARIANTS.iter().copied().map(|format| (format, with_format(format)));
     Facets {
         formats: formats.filter(|(_, books)| *books > 0).collect(),
         topics: sorted(topics.into_iter().map(|(topic, books)| (topic.to_owned(), books)).collect()),

@@ -2,10 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use strum::{EnumIter, IntoStaticStr};
 
 /// What an alarm is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumIter, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 pub enum AlarmKind {
     /// A replica has not been ready for a while.
     ReplicaDown,
@@ -43,47 +45,9 @@ pub enum AlarmKind {
 }
 
 impl AlarmKind {
-    pub const ALL: [Self; 17] = [
-        Self::ReplicaDown,
-        Self::StrandedUnits,
-        Self::Disk,
-        Self::Mail,
-        Self::BackupFailed,
-        Self::BackupOverdue,
-        Self::Certificate,
-        Self::Payment,
-        Self::Clock,
-        Self::UnpaidOrders,
-        Self::SharedAddress,
-        Self::Connections,
-        Self::Offsite,
-        Self::VisitorLimit,
-        Self::Webhook,
-        Self::Square,
-        Self::OverdrawnCard,
-    ];
-
     /// Returns its name in JSON, and in the label `kind` of the metric `frontend_alarms`.
-    pub const fn label(self) -> &'static str {
-        match self {
-            Self::ReplicaDown => "replica_down",
-            Self::StrandedUnits => "stranded_units",
-            Self::Disk => "disk",
-            Self::Mail => "mail",
-            Self::BackupFailed => "backup_failed",
-            Self::BackupOverdue => "backup_overdue",
-            Self::Certificate => "certificate",
-            Self::Payment => "payment",
-            Self::Clock => "clock",
-            Self::UnpaidOrders => "unpaid_orders",
-            Self::SharedAddress => "shared_address",
-            Self::Connections => "connections",
-            Self::Offsite => "offsite",
-            Self::VisitorLimit => "visitor_limit",
-            Self::Webhook => "webhook",
-            Self::Square => "square",
-            Self::OverdrawnCard => "overdrawn_card",
-        }
+    pub fn label(self) -> &'static str {
+        self.into()
     }
 }
 
@@ -113,10 +77,11 @@ impl AlarmReport {
 mod tests {
     use super::*;
     use serde_json::json;
+    use strum::IntoEnumIterator as _;
 
     #[test]
     fn labels_equal_the_names_in_json() {
-        for kind in AlarmKind::ALL {
+        for kind in AlarmKind::iter() {
             assert_eq!(json!(kind), kind.label());
         }
     }

@@ -14,6 +14,7 @@ use shop::Shop;
 use shop::order_reader::listing::{
     ChangeCursor, HandoverFilter, ListedOrder, OrderFilter, OrderPage, Page, PaymentFilter, Tab, WorkPosition,
 };
+use strum::VariantArray as _;
 use web::bearer::ReaderToken;
 
 /// Orders of a page when the request has no limit.
@@ -52,7 +53,7 @@ pub(super) struct ChangesQuery {
 }
 
 fn tabs() -> impl Iterator<Item = Tab> {
-    Tab::MAIN.into_iter().chain(Fulfilment::ALL.map(Tab::State))
+    Tab::MAIN.into_iter().chain(Fulfilment::VARIANTS.iter().copied().map(Tab::State))
 }
 
 /// The values of `list`.

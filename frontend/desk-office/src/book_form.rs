@@ -25,6 +25,7 @@ use session::Seen;
 use settings::duties::Duty;
 use shop::books::browse::Book;
 use std::collections::BTreeMap;
+use strum::{IntoEnumIterator as _, VariantArray as _};
 use text::{Link, Texts};
 use used_copy::StockedIsbn;
 use web::field::{Choice, Control, Field};
@@ -208,7 +209,10 @@ impl<'a> BookForm<'a> {
             BookField::Edition => ("half", words.edition_hint(), Control::Line),
             BookField::Published => ("half", words.published_hint(), Control::Line),
             BookField::Format => {
-                let formats = Format::ALL.map(|format| Choice::new(format.to_string(), texts.format_name(format)));
+                let formats = Format::VARIANTS
+                    .iter()
+                    .copied()
+                    .map(|format| Choice::new(format.to_string(), texts.format_name(format)));
                 let choices = std::iter::once(Choice::new("", "–")).chain(formats).collect();
                 ("", "", Control::from_choices(choices, value))
             }
@@ -221,7 +225,7 @@ impl<'a> BookForm<'a> {
             BookField::Topic => ("half", words.topic_hint(), Control::Line),
             BookField::Language => ("half", words.language_hint(), Control::Line),
             BookField::Condition => {
-                let grades = Condition::ALL.into_iter().filter(|grade| !(self.is_of_seller && grade.is_new()));
+                let grades = Condition::iter().filter(|grade| !(self.is_of_seller && grade.is_new()));
                 let grades = grades.map(|grade| Choice::new(grade.to_string(), texts.condition(grade)));
                 ("half", texts.used_books().condition_hint(), Control::from_choices(grades.collect(), value))
             }

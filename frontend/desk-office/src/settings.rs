@@ -33,6 +33,7 @@ use settings::{Draft, SaveError, Setting, SettingError, SettingsForm, SettingsSe
 use shop::Shop;
 use shop::admin::currency_lock::CurrencyLock;
 use std::collections::BTreeMap;
+use strum::VariantArray as _;
 use submission::{Action, Submission};
 use text::Texts;
 use web::page::{see_other, status_of};
@@ -49,7 +50,7 @@ pub(super) async fn show(Administrator(desk): Administrator) -> PageResult {
     // Another frontend may have changed the settings a moment ago.
     desk.shop.settings.refresh().await;
     desk.settings_for_editing().await?;
-    let section = SettingsSection::ALL.into_iter().find(|section| section.path() == desk.request.path());
+    let section = SettingsSection::VARIANTS.iter().copied().find(|section| section.path() == desk.request.path());
     let page = SettingsPage::new(&desk, &Entries::from_store(&desk.shop, section)).await;
     Ok(page.with_notice(saved_notice(&desk)).show(StatusCode::OK))
 }

@@ -18,8 +18,8 @@ use domain::NotValid;
 use placement::Moves;
 use serve::State;
 use shop::system::census::ReplicaStatus;
-use std::fmt;
 use std::str::FromStr;
+use strum::{Display, EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use text::areas::DeskPlanTexts;
 use wire::readiness::JournalDetail;
 
@@ -87,7 +87,8 @@ impl OperatorStep {
 }
 
 /// A change that the desk can make.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Display, EnumIter, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub(crate) enum Act {
     Retire,
     /// Moves the data of a cart replica to the others, and removes it from the layout.
@@ -99,16 +100,9 @@ pub(crate) enum Act {
 }
 
 impl Act {
-    const ALL: [Self; 4] = [Self::Retire, Self::Remove, Self::GiveUp, Self::Add];
-
     /// Returns the name of the change in forms.
-    pub(crate) const fn as_str(self) -> &'static str {
-        match self {
-            Self::Retire => "retire",
-            Self::Remove => "remove",
-            Self::GiveUp => "give-up",
-            Self::Add => "add",
-        }
+    pub(crate) fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// Returns the label of its button.
@@ -122,17 +116,11 @@ impl Act {
     }
 }
 
-impl fmt::Display for Act {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(self.as_str())
-    }
-}
-
 impl FromStr for Act {
     type Err = NotValid;
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        let found = Self::ALL.into_iter().find(|act| act.as_str() == text);
+        let found = Self::iter().find(|act| act.as_str() == text);
         found.ok_or(NotValid("the change must be retire, remove, give-up or add"))
     }
 }

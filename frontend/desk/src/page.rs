@@ -7,6 +7,7 @@ use actix_web::http::StatusCode;
 use askama::Template;
 use std::fmt::Display;
 use std::ops::Deref;
+use strum::{EnumIter, IntoEnumIterator as _};
 use text::Texts;
 use web::page::{Frame, private_page};
 use web::visitor;
@@ -19,7 +20,7 @@ pub fn ok_page(page: &impl Template) -> PageResult {
 }
 
 /// An entry of the desk's menu.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum Section {
     Today,
     Orders,
@@ -38,23 +39,6 @@ pub enum Section {
 }
 
 impl Section {
-    const ALL: [Self; 14] = [
-        Self::Today,
-        Self::Orders,
-        Self::PhoneOrder,
-        Self::ToOrder,
-        Self::Scan,
-        Self::Till,
-        Self::Books,
-        Self::GiftCards,
-        Self::Discounts,
-        Self::Pages,
-        Self::Newsletter,
-        Self::Reports,
-        Self::Settings,
-        Self::System,
-    ];
-
     const fn is_for_sellers(self) -> bool {
         match self {
             Self::Today
@@ -210,7 +194,7 @@ impl DeskFrame {
 
     /// Returns the links to the sections that this operator may open.
     fn menu(&self) -> impl Iterator<Item = MenuLink> {
-        let sections = Section::ALL.into_iter().filter(|section| self.is_administrator || section.is_for_sellers());
+        let sections = Section::iter().filter(|section| self.is_administrator || section.is_for_sellers());
         let sections =
             sections.filter(|section| self.has_pages || !matches!(section, Section::Pages | Section::Newsletter));
         sections.map(|section| section.link(self.texts, self.section))

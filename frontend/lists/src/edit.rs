@@ -7,6 +7,7 @@ use crdt::CounterMap;
 use domain::{ItemId, Quantity};
 use std::fmt;
 use std::str::FromStr;
+use strum::{IntoStaticStr, VariantArray};
 use text::Texts;
 use tier_clients::objects::Author;
 
@@ -41,7 +42,8 @@ pub enum ListEditError {
 }
 
 /// The purpose of a list.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Kind {
     /// Books that its owner would like to have.
     #[default]
@@ -62,22 +64,16 @@ impl Kind {
         }
     }
 
-    pub const ALL: [Self; 3] = [Self::Wish, Self::Reading, Self::Gift];
-
     /// Returns the kind's name in forms and in the list.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Wish => "wish",
-            Self::Reading => "reading",
-            Self::Gift => "gift",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
 impl FromStr for Kind {
     type Err = ListEditError;
     fn from_str(text: &str) -> Result<Self, ListEditError> {
-        Self::ALL.into_iter().find(|kind| kind.as_str() == text).ok_or(ListEditError::NoKind)
+        Self::VARIANTS.iter().copied().find(|kind| kind.as_str() == text).ok_or(ListEditError::NoKind)
     }
 }
 

@@ -39,6 +39,7 @@ use serve::{Readiness, Seen, clock, task};
 use shop::Shop;
 use std::sync::Arc;
 use std::time::Duration;
+use strum::IntoEnumIterator as _;
 use text::Texts;
 use tier_clients::Clients;
 use timers::Timers;
@@ -368,7 +369,7 @@ fn raised(mut alarms: Vec<Alarm>) -> Vec<Alarm> {
 }
 
 fn set_gauges(reports: &[AlarmReport]) {
-    for kind in AlarmKind::ALL {
+    for kind in AlarmKind::iter() {
         let count = reports.iter().filter(|report| report.kind == kind).count();
         metrics::gauge!("frontend_alarms", "kind" => kind.label()).set(u32::try_from(count).unwrap_or(u32::MAX));
     }

@@ -5,15 +5,18 @@
 mod logos;
 
 use crate::{Setting, ShopSettings};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 use text::Language;
 
 pub use brand::{Accent, Logo, LogoHash, Photo, Picture, PictureError, Rendition, Rgb};
 pub use logos::{Logos, UploadError};
 
 /// When visitors see the state of the replicas and the number of orders.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum PublicStatus {
     /// As long as sample books are on sale. This is the default.
+    #[strum(serialize = "")]
     WithSamples,
     /// Always.
     Always,
@@ -22,20 +25,14 @@ pub enum PublicStatus {
 }
 
 impl PublicStatus {
-    pub const ALL: [Self; 3] = [Self::WithSamples, Self::Always, Self::Never];
-
     /// Its text in [`Setting::PublicStatus`].
-    pub const fn value(self) -> &'static str {
-        match self {
-            Self::WithSamples => "",
-            Self::Always => "always",
-            Self::Never => "never",
-        }
+    pub fn value(self) -> &'static str {
+        self.into()
     }
 
     /// Returns the choice with this text.
     pub fn from_value(text: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|choice| choice.value() == text)
+        text.parse().ok()
     }
 }
 

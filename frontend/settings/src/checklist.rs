@@ -5,10 +5,12 @@
 use crate::duties::Duty;
 use crate::{Setting, ShopSettings};
 use std::collections::BTreeSet;
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use text::{Texts, TitledText};
 
 /// A step of the checklist.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum SetupStep {
     /// Name and address.
     Name,
@@ -59,27 +61,6 @@ pub struct TitleCounts {
 }
 
 impl SetupStep {
-    /// All steps, in the order of the list.
-    pub const ALL: [Self; 17] = [
-        Self::Name,
-        Self::Country,
-        Self::Samples,
-        Self::Books,
-        Self::SoldOut,
-        Self::Tax,
-        Self::Payment,
-        Self::Mail,
-        Self::OutsideMail,
-        Self::Legal,
-        Self::DeliveryTime,
-        Self::Register,
-        Self::Guarantee,
-        Self::Manufacturer,
-        Self::Logo,
-        Self::Purchases,
-        Self::Backups,
-    ];
-
     /// Whether the shop's list has it.
     pub fn applies_to(self, settings: &ShopSettings) -> bool {
         match self {
@@ -104,26 +85,8 @@ impl SetupStep {
     }
 
     /// Its name in forms and in the stored list.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Name => "name",
-            Self::Country => "country",
-            Self::Samples => "samples",
-            Self::Books => "books",
-            Self::SoldOut => "sold-out",
-            Self::Tax => "tax",
-            Self::Payment => "payment",
-            Self::Mail => "mail",
-            Self::OutsideMail => "outside-mail",
-            Self::Legal => "legal",
-            Self::DeliveryTime => "delivery-time",
-            Self::Register => "register",
-            Self::Guarantee => "guarantee",
-            Self::Manufacturer => "manufacturer",
-            Self::Logo => "logo",
-            Self::Purchases => "purchases",
-            Self::Backups => "backups",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// The address of the place where it is done.
@@ -222,7 +185,7 @@ pub enum Mark {
 
 impl Mark {
     pub fn named(name: &str) -> Option<Self> {
-        let mut all = SetupStep::ALL.map(Self::Skipped).into_iter().chain([
+        let mut all = SetupStep::iter().map(Self::Skipped).chain([
             Self::Hidden,
             Self::BackedUp,
             Self::MailArrived,

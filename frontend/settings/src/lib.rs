@@ -49,6 +49,7 @@ use pricing::{DeliveryRates, Pricing};
 use serve::clock;
 use std::collections::BTreeMap;
 use std::fmt;
+use strum::VariantArray as _;
 use text::Link;
 
 pub use delivery::implausible_delivery_amounts;
@@ -267,7 +268,7 @@ impl ShopSettings {
 
     /// The reasons for a rate of zero that exist in the shop's country.
     pub fn exemptions(&self) -> &'static [Exemption] {
-        if self.is_american() { &[Exemption::ExemptCustomer, Exemption::Export] } else { &Exemption::ALL }
+        if self.is_american() { &[Exemption::ExemptCustomer, Exemption::Export] } else { Exemption::VARIANTS }
     }
 
     /// The reasons for which staff can make a single order tax-free, under sales tax or under VAT.

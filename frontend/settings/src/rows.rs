@@ -7,6 +7,7 @@ mod tax;
 
 use crate::{Setting, ShopSettings};
 use std::collections::BTreeMap;
+use strum::EnumIter;
 use text::Texts;
 
 pub use crate::tax_rates::line::{ORIGIN, UNTAXED_DELIVERY};
@@ -20,7 +21,7 @@ pub const ONLY_BOOKS: &str = "books";
 pub const NEW_SUPPLIER: &str = ";";
 
 /// A setting with rows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumIter)]
 pub enum Table {
     /// The delivery rates. Each has a row for any order, and one for each other price of larger orders.
     Delivery,
@@ -171,8 +172,6 @@ impl CellErrors {
 }
 
 impl Table {
-    pub const ALL: [Self; 4] = [Self::Delivery, Self::Tax, Self::Mails, Self::Suppliers];
-
     /// The setting that stores it.
     pub const fn setting(self) -> Setting {
         match self {

@@ -1,13 +1,16 @@
 //! The pages of the settings, and which setting is on which page.
 
 use crate::{Kind, Setting};
+use strum::{IntoStaticStr, VariantArray};
 use text::{Texts, TitledText};
 
 /// A page of the settings, which is saved by itself.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum SettingsSection {
     Shop,
     Delivery,
+    #[strum(serialize = "vat")]
     Tax,
     Payment,
     /// Collections and returns.
@@ -40,21 +43,6 @@ const _: () = {
 };
 
 impl SettingsSection {
-    pub const ALL: [Self; 12] = [
-        Self::Shop,
-        Self::Delivery,
-        Self::Tax,
-        Self::Payment,
-        Self::Orders,
-        Self::Suppliers,
-        Self::Books,
-        Self::Mail,
-        Self::Legal,
-        Self::Strangers,
-        Self::Retention,
-        Self::FixedPrices,
-    ];
-
     /// Its settings, in the order of its page.
     pub const fn settings(self) -> &'static [Setting] {
         use Setting as S;
@@ -108,21 +96,8 @@ impl SettingsSection {
     }
 
     /// Its name in forms, and its anchor in the index.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Shop => "shop",
-            Self::Delivery => "delivery",
-            Self::Tax => "vat",
-            Self::Payment => "payment",
-            Self::Orders => "orders",
-            Self::Suppliers => "suppliers",
-            Self::Books => "books",
-            Self::Mail => "mail",
-            Self::Legal => "legal",
-            Self::Strangers => "strangers",
-            Self::Retention => "retention",
-            Self::FixedPrices => "fixed-prices",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     pub const fn path(self) -> &'static str {
@@ -175,9 +150,9 @@ impl Setting {
     /// The section that has its field.
     pub const fn section(self) -> Option<SettingsSection> {
         let mut index = 0;
-        while index < SettingsSection::ALL.len() {
-            if self.is_among(SettingsSection::ALL[index].settings()) {
-                return Some(SettingsSection::ALL[index]);
+        while index < SettingsSection::VARIANTS.len() {
+            if self.is_among(SettingsSection::VARIANTS[index].settings()) {
+                return Some(SettingsSection::VARIANTS[index]);
             }
             index += 1;
         }

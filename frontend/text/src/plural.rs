@@ -2,9 +2,11 @@
 
 use crate::Language;
 use serde::{Serialize, Serializer};
+use strum::IntoStaticStr;
 
 /// A plural form, as the Unicode CLDR names them. Every language has `Other`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum PluralCategory {
     /// The form for none, as in Arabic.
     Zero,
@@ -21,15 +23,8 @@ pub enum PluralCategory {
 
 impl PluralCategory {
     /// Returns the name that `Intl.PluralRules` uses in scripts.
-    const fn name(self) -> &'static str {
-        match self {
-            Self::Zero => "zero",
-            Self::One => "one",
-            Self::Two => "two",
-            Self::Few => "few",
-            Self::Many => "many",
-            Self::Other => "other",
-        }
+    fn name(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::Command;
 use std::time::Duration;
+use strum::IntoEnumIterator as _;
 use tests::{Cluster, ShopCertificate, new_list, repository, wait_until};
 use wire::alarms::AlarmKind;
 
@@ -177,7 +178,7 @@ async fn the_dashboard_asks_for_what_the_tiers_tell_and_for_all_of_it() {
 #[test]
 fn each_kind_of_alarm_has_an_alerting_rule() {
     let rules = alerting_rules();
-    for kind in AlarmKind::ALL.map(AlarmKind::label) {
+    for kind in AlarmKind::iter().map(AlarmKind::label) {
         assert!(rules.contains(&format!("kind=\"{kind}\"")) || rules.contains(&format!("kind: {kind} ")), "{kind}");
     }
 }

@@ -71,10 +71,11 @@ pub(crate) fn condition_note(grade: Option<String>, note: Option<String>) -> Tak
 #[cfg(test)]
 mod tests {
     use super::*;
+    use strum::IntoEnumIterator as _;
 
     #[test]
     fn grades_are_read_and_the_dealer_s_words_kept() {
-        for grade in Condition::ALL {
+        for grade in Condition::iter() {
             assert_eq!(condition(grade.name()), (grade, None));
         }
         for text in ["Used - Very Good", "Gebraucht, sehr gut"] {

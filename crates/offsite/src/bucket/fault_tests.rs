@@ -7,6 +7,7 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpListener;
 use std::sync::mpsc::{self, Receiver};
 use std::time::Duration;
+use strum::IntoEnumIterator as _;
 
 const UPLOAD_ID: &str = "<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>";
 const JOINED: &str = "<CompleteMultipartUploadResult></CompleteMultipartUploadResult>";
@@ -30,7 +31,7 @@ fn start_server(responses: Vec<String>) -> (Bucket, Receiver<String>) {
         }
     });
     let mut settings = BucketSettings::default();
-    for (field, value) in BucketField::ALL.into_iter().zip([&endpoint, "books", "", "id", "secret"]) {
+    for (field, value) in BucketField::iter().zip([&endpoint, "books", "", "id", "secret"]) {
         settings.set(field, value).expect("a valid value");
     }
     (Bucket::new(&settings, || 0).expect("a client"), requests)

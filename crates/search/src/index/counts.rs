@@ -9,6 +9,7 @@ use crate::facets::{BOUNDS, Facets, Fails, bands, sorted};
 use domain::{Format, topic};
 use moka::sync::Cache;
 use std::sync::Arc;
+use strum::VariantArray as _;
 use tantivy::index::SegmentId;
 
 /// Approximate maximum size of the [`CachedCounts`], in bytes.
@@ -21,7 +22,7 @@ pub(super) struct Counts {
     languages: Vec<u64>,
     prices: [u64; BOUNDS.len() + 1],
     available: [u64; 2],
-    formats: [u64; Format::ALL.len() + 1],
+    formats: [u64; Format::VARIANTS.len() + 1],
     used: [u64; 2],
     pub(super) total: u64,
     pub(super) unfiltered: u64,
@@ -110,7 +111,7 @@ impl Counts {
 
     pub(super) fn facets(&self, dictionary: &Dictionary) -> Facets {
         let languages = dictionary.languages.all().iter().zip(self.languages.iter().copied());
-        let formats = Format::ALL.into_iter().zip(self.formats.into_iter().skip(1));
+        let formats = Format::VARIANTS.iter().copied().zip(self.formats.into_iter().skip(1));
         Facets {
             topics: sorted(with_parent_topics(dictionary.topics.all(), &self.topics)),
             languages: sorted(languages.map(|(name, books)| (name.to_string(), books)).collect()),

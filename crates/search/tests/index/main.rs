@@ -11,6 +11,7 @@ use search::{
 use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use strum::VariantArray as _;
 
 fn book(id: u32, title: &str, authors: &str) -> Document {
     Document {
@@ -469,7 +470,7 @@ fn all_pages(index: &Index, mut ask: IndexRequest, mut between: impl FnMut()) ->
 #[test]
 fn paging_shows_every_book_once_while_others_are_added() {
     let books: Vec<Document> = (0..30).map(|id| book(id * 10, &format!("The book {}", id % 7), "A")).collect();
-    for sort in Sort::ALL {
+    for &sort in Sort::VARIANTS {
         let (index, mut writer) = index(&books);
         let mut added = 1000;
         let shown = all_pages(&index, IndexRequest { sort, limit: 4, ..ask("the boo") }, || {
@@ -733,7 +734,7 @@ mod slow {
         #[ignore = "slow"]
         fn the_index_finds_the_same_as_a_scan_of_all_books(
             written in prop::collection::vec(document(), 0..40),
-            queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..]), 1_usize..8), 24),
+            queries in prop::collection::vec((typed(), filters(), prop::sample::select(Sort::VARIANTS), 1_usize..8), 24),
         ) {
             let (index, _writer) = index(&written);
             // The last book with an id replaces the others.
@@ -760,7 +761,7 @@ mod slow {
     /// With a thousand matching books in a segment, the index uses sets instead of posting lists.
     fn assert_many_books_are_found_as_by_a_scan(cases: u32) {
         let books = (prop::collection::vec(document(), 20..40), prop::collection::vec(document(), 0..4));
-        let queries = prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..])), 8);
+        let queries = prop::collection::vec((typed(), filters(), prop::sample::select(Sort::VARIANTS)), 8);
         proptest!(ProptestConfig::with_cases(cases), |((kinds, rare) in books, queries in queries)| {
             let copies = kinds.iter().cycle().take(10_000).chain(&rare);
             let books: Vec<Document> = (0..).zip(copies).map(|(id, book)| Document { id: ItemId(id), ..book.clone() }).collect();

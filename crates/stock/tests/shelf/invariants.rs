@@ -10,6 +10,7 @@ use journal::ActorId;
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 use stock::{Adjusted, Granted, Numbers, Op, Shelf, Sold, TransferMode, TransferRequest};
+use strum::VariantArray as _;
 use uuid::Uuid;
 
 #[derive(Clone, Debug)]
@@ -190,7 +191,7 @@ impl Shop {
                 }
             }
             StockStep::Advance { at, order, to } => {
-                let (replica, to) = (&mut self.0[at % replicas], Fulfilment::ALL[*to]);
+                let (replica, to) = (&mut self.0[at % replicas], Fulfilment::VARIANTS[*to]);
                 let order = OrderId(Uuid::from_u128((*order).into()));
                 if let Ok(ops) = replica.shelf.advance(order, (Fulfilment::Placed, to), None, 0) {
                     for op in ops {

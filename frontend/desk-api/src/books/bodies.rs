@@ -9,6 +9,7 @@ use domain::{Condition, ItemId, ItemState, Problem};
 use serde::{Deserialize, Serialize};
 use std::fmt::Display;
 use std::str::FromStr;
+use strum::IntoEnumIterator as _;
 use utoipa::ToSchema;
 use wire::book::Detail;
 use wire::count::ShelfStock;
@@ -181,7 +182,7 @@ impl BookDetails {
     /// Reads the fields that are given. The catalog checks the texts.
     pub(super) fn read(self) -> Result<Vec<Detail>, Problem> {
         let condition = |name: String| {
-            let names = Condition::ALL.map(Condition::name).join(", ");
+            let names = Condition::iter().map(Condition::name).collect::<Vec<_>>().join(", ");
             Condition::from_name(&name)
                 .ok_or_else(|| Problem::invalid("condition", format!("condition must be one of {names}.")))
         };

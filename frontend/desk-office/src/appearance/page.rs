@@ -7,15 +7,18 @@ use desk::page::{DeskFrame, PageResult, Section};
 use domain::Problem;
 use settings::appearance::{Accent, Logo, Photo, PublicStatus};
 use settings::{Draft, Setting, SettingsForm};
+use strum::{EnumString, IntoEnumIterator as _, IntoStaticStr};
 use text::Language;
 use text::areas::DeskAppearanceTexts;
 use web::field::Choice;
 use web::page::private_page;
 
 /// A section of the page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub(super) enum Part {
     Logo,
+    #[strum(serialize = "colour")]
     Accent,
     Home,
     Photo,
@@ -24,22 +27,13 @@ pub(super) enum Part {
 }
 
 impl Part {
-    const ALL: [Self; 6] = [Self::Logo, Self::Accent, Self::Home, Self::Photo, Self::Languages, Self::Status];
-
     /// The id of its element.
-    pub(super) const fn id(self) -> &'static str {
-        match self {
-            Self::Logo => "logo",
-            Self::Accent => "colour",
-            Self::Home => "home",
-            Self::Photo => "photo",
-            Self::Languages => "languages",
-            Self::Status => "status",
-        }
+    pub(super) fn id(self) -> &'static str {
+        self.into()
     }
 
     pub(super) fn from_id(id: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|part| part.id() == id)
+        id.parse().ok()
     }
 
     /// Returns the part whose form has a setting as a field.
@@ -124,8 +118,8 @@ impl AppearancePage {
     }
 
     /// Returns the choices about the status.
-    fn status_choices(&self) -> [Choice; 3] {
-        PublicStatus::ALL.map(|choice| {
+    fn status_choices(&self) -> impl Iterator<Item = Choice> {
+        PublicStatus::iter().map(|choice| {
             let label = match choice {
                 PublicStatus::WithSamples => self.words.status_with_samples(),
                 PublicStatus::Always => self.words.status_always(),

@@ -11,6 +11,7 @@ use pricing::{Markdown, PromotionTerms, Scope};
 use serde::Deserialize;
 use settings::ShopSettings;
 use shop::stock::inventory::bulk_sale::{BulkAction, Progress, Reduction};
+use strum::IntoStaticStr;
 use web::field::{Control, Field};
 use web::form_error::Error;
 
@@ -38,8 +39,9 @@ pub(crate) struct SaleForm {
     pub(super) count: Option<u64>,
 }
 
-#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "kebab-case")]
 pub(super) enum SaleStep {
     #[default]
     Preview,
@@ -51,14 +53,8 @@ pub(super) enum SaleStep {
 }
 
 impl SaleStep {
-    pub(super) const fn name(self) -> &'static str {
-        match self {
-            Self::Preview => "preview",
-            Self::Save => "save",
-            Self::End => "end",
-            Self::Undo => "undo",
-            Self::Ask => "ask",
-        }
+    pub(super) fn name(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -6,6 +6,7 @@ use crate::settings::{
 use crate::staff::{self, tokens};
 use ::settings::SettingsSection;
 use desk::endpoint::{DeskEndpoint, page_at};
+use strum::VariantArray as _;
 
 const LEGAL_TEXTS: [&str; 5] = [
     "/desk/settings/legal/imprint",
@@ -41,7 +42,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
         let page = page_at(section.path()).body_up_to(settings::FORM_BYTES);
         page.read(settings::show).post(settings::change)
     };
-    endpoints.extend(SettingsSection::ALL.map(section));
+    endpoints.extend(SettingsSection::VARIANTS.iter().copied().map(section));
     endpoints.extend(LEGAL_TEXTS.map(legal_text));
     endpoints
 }

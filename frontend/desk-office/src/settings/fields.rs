@@ -10,6 +10,7 @@ use settings::duties::Duty;
 use settings::{EVERYONE, Kind, Setting, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN};
 use shop::admin::currency_lock::CurrencyLock;
 use std::num::NonZeroU16;
+use strum::IntoEnumIterator as _;
 use text::{Language, Texts};
 use web::field::{Control, Field};
 
@@ -100,7 +101,7 @@ pub(super) fn cap_label(cap: Option<u8>, texts: Texts) -> String {
 
 fn cap_field(desk: &Desk, entries: &Entries, setting: Setting) -> Field {
     let country = entries.draft.texts[&Setting::Country].parse().ok();
-    let usual = match DiscountReason::ALL.into_iter().find(|reason| cap_setting(*reason) == setting) {
+    let usual = match DiscountReason::iter().find(|reason| cap_setting(*reason) == setting) {
         Some(reason) => usual_reason_cap(reason, country, desk.settings().discount_cap()),
         None => usual_cap(country),
     };

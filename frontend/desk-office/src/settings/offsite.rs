@@ -25,6 +25,7 @@ use settings::checklist::Mark;
 use settings::{SaveError, Setting, SettingsForm};
 use shop::admin::checklist_marks::set_mark;
 use std::time::{Duration, Instant};
+use strum::IntoEnumIterator as _;
 use text::Texts;
 use web::field::{Control, Field};
 use web::headers::NOT_KEPT;
@@ -146,7 +147,7 @@ fn first_page(desk: &Desk) -> BucketPage {
     let stored = |field| setup.target().map_or("", |target| target.bucket.get(field));
     BucketPage {
         frame: desk.frame(Section::Settings, desk.texts.desk_offsite().title()),
-        fields: BucketField::ALL.map(|field| form_field(desk.texts, field, stored(field))).into(),
+        fields: BucketField::iter().map(|field| form_field(desk.texts, field, stored(field))).collect(),
         entry: seal(desk, &Entry::new()),
         failure: None,
         is_open: desk.operations().offsite.is_open_to_desk(),
@@ -178,7 +179,7 @@ async fn test_bucket(desk: &Desk, form: &OffsiteForm, earlier: Entry) -> HttpRes
     let words = desk.texts.desk_offsite();
     let earlier_secret = earlier.bucket.get(BucketField::Secret);
     let mut bucket = BucketSettings::default();
-    let mut fields = BucketField::ALL.map(|field| {
+    let mut fields = BucketField::iter().map(|field| {
         let mut shown = form_field(desk.texts, field, form.typed(field));
         let keeps_secret = matches!(field, BucketField::Secret) && form.secret.trim().is_empty();
         if bucket.set(field, if keeps_secret { earlier_secret } else { form.typed(field) }).is_err() {

@@ -23,6 +23,7 @@ use settings::{Deployment, Draft, Kind, Setting, SettingError, SettingsForm, Set
 use shop::Shop;
 use shop::admin::currency_lock::CurrencyLock;
 use std::time::Duration;
+use strum::{IntoEnumIterator as _, VariantArray as _};
 use text::{Link, Texts, TitledText};
 use web::field::{ChoiceGroup, Control, Field};
 use web::page::private_page;
@@ -135,7 +136,7 @@ struct SectionView {
 impl SettingsPage {
     pub(super) async fn new(desk: &Desk, entries: &Entries) -> Self {
         let mut sections = Vec::new();
-        for section in SettingsSection::ALL.into_iter().filter(|section| entries.needs(*section)) {
+        for &section in SettingsSection::VARIANTS.filter(|section| entries.needs(*section)) {
             sections.push(SectionView::new(desk, section, entries).await);
         }
         let title = match sections.as_slice() {
@@ -217,7 +218,7 @@ impl SectionView {
 
     async fn add_setting(&mut self, desk: &Desk, entries: &Entries, lock: Option<CurrencyLock>, setting: Setting) {
         let texts = desk.texts;
-        match Table::ALL.into_iter().find(|table| table.setting() == setting) {
+        match Table::iter().find(|table| table.setting() == setting) {
             Some(Table::Delivery) => self.add_rates(desk, entries),
             Some(Table::Tax) => self.add_tax(desk, entries),
             Some(table @ (Table::Mails | Table::Suppliers)) => self.add_table(desk, table, entries),

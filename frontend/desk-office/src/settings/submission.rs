@@ -16,6 +16,7 @@ use settings::stripe_key::{self, is_unclear_currency};
 use settings::{Kind, Setting, SettingError, SettingsForm, SettingsSection, ShopSettings, TAX_ADDED};
 use shop::Shop;
 use std::collections::BTreeMap;
+use strum::{IntoEnumIterator as _, VariantArray as _};
 use text::{Texts, currencies};
 
 /// The field that says which currency the shop's sign means.
@@ -77,14 +78,14 @@ impl Submission {
         let currency: &str = &shop.currency;
         let section = fields.remove("section");
         let mut submission = Self {
-            section: SettingsSection::ALL.into_iter().find(|one| Some(one.name()) == section.as_deref()),
+            section: SettingsSection::VARIANTS.iter().copied().find(|one| Some(one.name()) == section.as_deref()),
             action: read_action(&mut fields),
             ..Self::default()
         };
         submission.form.baseline = fields.remove("baseline").unwrap_or_default();
         let secrets = [Setting::SmtpPassword, Setting::StripeKey].into_iter();
         submission.form.removals = secrets.filter(|secret| fields.remove(&removal_name(*secret)).is_some()).collect();
-        for table in Table::ALL {
+        for table in Table::iter() {
             submission.read_table(&mut fields, table, settings, currency, texts);
         }
         submission.has_proposals = add_proposals(&mut fields, settings, currency);
@@ -201,7 +202,7 @@ pub(super) fn code_of(currency: &str) -> &str {
 }
 
 fn read_action(fields: &mut Fields) -> Action {
-    let table = |name: &str| Table::ALL.into_iter().find(|table| table.setting().name() == name);
+    let table = |name: &str| Table::iter().find(|table| table.setting().name() == name);
     let test = fields
         .remove("test")
         .map(|name| if name == Setting::StripeKey.name() { Action::TestKey } else { Action::TestMail });

@@ -66,7 +66,7 @@ pub(crate) struct ExemptionForm {
 
 pub(crate) async fn submit(SellerForm(desk, form): SellerForm<ExemptionForm>, number: Path<String>) -> PageResult {
     let order = load(&desk.shop, &number).await?;
-    let reason = Exemption::ALL.into_iter().find(|reason| reason.as_str() == form.reason);
+    let reason = form.reason.parse::<Exemption>().ok();
     let needs_vat_number = reason.is_some_and(Exemption::needs_vat_number);
     let result = if reason.is_none() && !form.reason.is_empty() {
         Err(Rejection::invalid(desk.texts.tax().unknown_reason()))

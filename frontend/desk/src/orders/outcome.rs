@@ -17,6 +17,7 @@ use order_rules::online_payment::{refund_under_way, takes_booking};
 use order_rules::put_aside;
 use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, prohibition, step_obstacle};
 use order_rules::tasks::mails;
+use strum::VariantArray as _;
 use text::Texts;
 use web::page::status_of;
 
@@ -111,7 +112,7 @@ impl Done {
     }
 
     pub(super) fn from_name(name: &str) -> Option<Self> {
-        Fulfilment::ALL.map(Self::Step).into_iter().chain(Self::EVENTS).find(|done| done.name() == name)
+        Fulfilment::VARIANTS.iter().copied().map(Self::Step).chain(Self::EVENTS).find(|done| done.name() == name)
     }
 
     /// Returns the sentences about it; `None` if the order has moved on, as it may have before an old address is opened.

@@ -116,7 +116,7 @@ impl ScanForm {
 
     fn read_field(&mut self, name: &str, value: String) -> Option<()> {
         match name {
-            "mode" => self.mode = Mode::ALL.into_iter().find(|mode| mode.name() == value)?,
+            "mode" => self.mode = value.parse().ok()?,
             "list" => self.list = value,
             "shelf" => self.view.shelf = value.trim().into(),
             "review" => self.view.is_review = !value.is_empty(),

@@ -11,13 +11,15 @@ use domain::{IdempotencyKey, ItemId, ItemState, NotValid, Quantity};
 use shop::buying::counter::{MAX_COPIES, MAX_RECEIVED_TITLES};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 /// Maximum titles of a count. The browser sends the whole list with every scan.
 pub(super) const MAX_COUNTED_TITLES: usize = 5_000;
 pub(super) const INVALID: NotValid = NotValid("this is not a list of scanned books");
 
 /// What a list is for.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub(super) enum Mode {
     #[default]
     HandOver,
@@ -27,16 +29,9 @@ pub(super) enum Mode {
 }
 
 impl Mode {
-    pub(super) const ALL: [Self; 4] = [Self::HandOver, Self::Receive, Self::Count, Self::Phone];
-
     /// Its name in addresses.
-    pub(super) const fn name(self) -> &'static str {
-        match self {
-            Self::HandOver => "hand-over",
-            Self::Receive => "receive",
-            Self::Count => "count",
-            Self::Phone => "phone",
-        }
+    pub(super) fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Whether the list becomes an order.

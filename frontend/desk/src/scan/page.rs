@@ -15,6 +15,7 @@ use shop::books::browse::Book;
 use shop::buying::counter::UnscannedQuery;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use strum::IntoEnumIterator as _;
 use text::Texts;
 use web::page::private_page;
 use wire::count::ShelfStock;
@@ -140,7 +141,7 @@ impl ScanPage {
             Mode::Count => ModeCard { mode, name: texts.count(), hint: texts.count_hint() },
             Mode::Phone => ModeCard { mode, name: texts.phone(), hint: texts.phone_hint() },
         };
-        Mode::ALL.into_iter().filter(|mode| self.frame.is_administrator || !mode.is_count()).map(describe).collect()
+        Mode::iter().filter(|mode| self.frame.is_administrator || !mode.is_count()).map(describe).collect()
     }
 }
 

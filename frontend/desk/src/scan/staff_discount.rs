@@ -7,6 +7,7 @@ use domain::money::has_decimals;
 use domain::sale::SoldLine;
 use pricing::{Benefit, Discount, DiscountRules, Inapplicable, QuoteLine};
 use settings::ShopSettings;
+use strum::IntoEnumIterator as _;
 use text::Texts;
 use web::field::{Choice, Control, Field};
 use web::form_error::Error;
@@ -29,7 +30,7 @@ impl DiscountForm<'_> {
     }
 
     fn chosen_reason(self) -> Option<DiscountReason> {
-        DiscountReason::ALL.into_iter().find(|reason| reason.as_str() == self.reason)
+        self.reason.parse().ok()
     }
 
     /// Returns the cap of the chosen reason if the typed percentage is above it.
@@ -63,7 +64,7 @@ impl DiscountForm<'_> {
             Some(percent @ 1..) => words.capped_reason(texts.discount_reason(reason), percent),
             Some(0) | None => texts.discount_reason(reason).to_owned(),
         };
-        let reasons = DiscountReason::ALL.map(|reason| Choice::new(reason.as_str(), label(reason)));
+        let reasons = DiscountReason::iter().map(|reason| Choice::new(reason.as_str(), label(reason)));
         let reasons = std::iter::once(Choice::new("", "–")).chain(reasons).collect();
         let discount = Field {
             value: self.discount.into(),

@@ -2,6 +2,7 @@
 
 use crate::access::Desk;
 use settings::checklist::{Mark, SetupStep, StepState, TitleCounts};
+use strum::IntoEnumIterator as _;
 use text::TitledText;
 
 /// The steps of the set-up.
@@ -35,10 +36,7 @@ impl Checklist {
         };
         let is_hidden = settings.checklist_marks().has(Mark::Hidden);
         (
-            Self {
-                items: SetupStep::ALL.into_iter().filter(|step| step.applies_to(&settings)).map(item).collect(),
-                is_hidden,
-            },
+            Self { items: SetupStep::iter().filter(|step| step.applies_to(&settings)).map(item).collect(), is_hidden },
             titles.is_some(),
         )
     }

@@ -18,6 +18,7 @@ use session::Seen;
 use shop::order_reader::listing::ListedOrder;
 use shop::stock::order_book::Wish;
 use std::collections::BTreeSet;
+use strum::{IntoStaticStr, VariantArray};
 use web::page::{Frame, private_page, see_other, title_of};
 
 /// A later day is a typing error.
@@ -25,8 +26,9 @@ const MAX_DAYS_AHEAD: i32 = 5 * 366;
 /// Of a later day, customers get the month and the year.
 const MAX_EXACT_DAYS: i32 = 180;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub(super) enum Remedy {
     #[default]
     Date,
@@ -43,16 +45,10 @@ pub(super) struct RemedyWording {
 }
 
 impl Remedy {
-    const ALL: [Self; 4] = [Self::Date, Self::Supplier, Self::Unobtainable, Self::Cancel];
     pub(super) const FOR_OVERDUE: [Self; 3] = [Self::Date, Self::Supplier, Self::Unobtainable];
 
-    pub(super) const fn name(self) -> &'static str {
-        match self {
-            Self::Date => "date",
-            Self::Supplier => "supplier",
-            Self::Unobtainable => "unobtainable",
-            Self::Cancel => "cancel",
-        }
+    pub(super) fn name(self) -> &'static str {
+        self.into()
     }
 
     pub(super) const fn wording(self, frame: &Frame) -> RemedyWording {

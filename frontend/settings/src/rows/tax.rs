@@ -88,7 +88,7 @@ fn read_row(index: usize, row: &Row, texts: Texts, errors: &mut CellErrors) -> O
     let reason = match row.get(Column::Reason) {
         "" => Some(""),
         _ if rate.is_some_and(|rate| rate != TaxRate::ZERO) => None,
-        name => Exemption::ALL.map(Exemption::as_str).into_iter().find(|reason| *reason == name),
+        name => name.parse().ok().map(Exemption::as_str),
     };
     let reason = errors.require(reason, index, Column::Reason, words.reason_needs_zero());
     let start = match row.get(Column::Start) {

@@ -90,6 +90,6 @@ fn exemption(words: &str) -> Option<Exemption> {
         "innergemeinschaftlich" => Some(Exemption::IntraCommunity),
         "kleinunternehmer" => Some(Exemption::SmallBusiness),
         "nullsatz" => Some(Exemption::ZeroRated),
-        name => Exemption::ALL.into_iter().find(|exemption| exemption.as_str() == name),
+        name => name.parse::<Exemption>().ok(),
     }
 }

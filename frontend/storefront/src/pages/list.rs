@@ -24,6 +24,7 @@ use session::{Member, Seen, Session};
 use shop::books::browse::{BrowseError, Title};
 use shop::{ObjectsError, Shop};
 use std::collections::HashMap;
+use strum::VariantArray as _;
 use text::Texts;
 use uuid::Uuid;
 use web::failure::{PageRefusal, PageResult, wrong};
@@ -45,7 +46,7 @@ struct ListPage {
     /// The name that a visitor gave to the list; empty if it has none.
     own_name: String,
     kind: Kind,
-    kinds: [Kind; 3],
+    kinds: &'static [Kind],
     lines: Vec<Row>,
     /// The template for lines that the script adds.
     blank: Row,
@@ -365,7 +366,7 @@ impl ListPage {
             name,
             own_name: sheet.name.clone(),
             kind: sheet.kind,
-            kinds: Kind::ALL,
+            kinds: Kind::VARIANTS,
             lines,
             blank: Row { count: 1, ..Row::default() },
             read_only: false,

@@ -18,6 +18,7 @@ use serde::Deserialize;
 use serve::input::{Form, Query};
 use session::{MAX_LISTS, Session};
 use shop::Shop;
+use strum::VariantArray as _;
 use text::Texts;
 use uuid::Uuid;
 use web::failure::{PageRefusal, PageResult, wrong};
@@ -42,7 +43,7 @@ struct ListsPage {
     blank: OwnListEntry,
     /// Identifies the visitor's copies in the browser: see [`owner`]. `None` on the page that is stored for offline use.
     owner: Option<String>,
-    kinds: [Kind; 3],
+    kinds: &'static [Kind],
     token: String,
     notice: Option<&'static str>,
     /// The content of a rejected form.
@@ -246,7 +247,7 @@ impl ListsPage {
             full: false,
             blank: OwnListEntry::default(),
             owner: None,
-            kinds: Kind::ALL,
+            kinds: Kind::VARIANTS,
             token: shop.people.signer.form_token(session),
             notice: None,
             typed: Typed::default(),

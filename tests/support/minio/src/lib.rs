@@ -9,6 +9,7 @@ use rusty_s3::{Credentials, S3Action as _, UrlStyle};
 use std::io;
 use std::process::Stdio;
 use std::time::{Duration, Instant};
+use strum::IntoEnumIterator as _;
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::process::{Child, Command};
@@ -72,7 +73,7 @@ impl Minio {
 
     pub fn settings(&self) -> BucketSettings {
         let mut settings = BucketSettings::default();
-        for (field, value) in BucketField::ALL.into_iter().zip([&self.endpoint(), BUCKET, "", KEY_ID, SECRET]) {
+        for (field, value) in BucketField::iter().zip([&self.endpoint(), BUCKET, "", KEY_ID, SECRET]) {
             settings.set(field, value).expect("the values are valid");
         }
         settings

@@ -9,6 +9,7 @@ use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::order_reader::listing::ListedOrder;
+use strum::{EnumString, IntoStaticStr};
 use text::Texts;
 use web::page::Frame;
 
@@ -46,7 +47,8 @@ pub(crate) fn invalid(texts: Texts) -> Problem {
 }
 
 /// Why an action leaves an order out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub(crate) enum OmissionCause {
     Packed,
     Shipped,
@@ -67,25 +69,6 @@ pub(crate) enum OmissionCause {
 }
 
 impl OmissionCause {
-    const ALL: [Self; 16] = [
-        Self::Packed,
-        Self::Shipped,
-        Self::Cancelled,
-        Self::Waiting,
-        Self::Unpaid,
-        Self::UnpaidOnline,
-        Self::PaidBack,
-        Self::TestPayment,
-        Self::Withdrawn,
-        Self::Undeliverable,
-        Self::Collection,
-        Self::NotPacked,
-        Self::NoAddress,
-        Self::Changed,
-        Self::Unknown,
-        Self::Unavailable,
-    ];
-
     /// Returns why a step leaves an order out. A warning does too: among many orders, it is easily overlooked.
     pub(crate) fn for_step(order: &Order, to: Fulfilment) -> Option<Self> {
         match step_obstacle(order, to).filter(|_| order.fulfilment() != to) {
@@ -140,29 +123,12 @@ impl OmissionCause {
     }
 
     /// Its name in an address.
-    pub(super) const fn name(self) -> &'static str {
-        match self {
-            Self::Packed => "packed",
-            Self::Shipped => "shipped",
-            Self::Cancelled => "cancelled",
-            Self::Waiting => "waiting",
-            Self::Unpaid => "unpaid",
-            Self::UnpaidOnline => "unpaid-online",
-            Self::PaidBack => "paid-back",
-            Self::TestPayment => "test-payment",
-            Self::Withdrawn => "withdrawn",
-            Self::Undeliverable => "undeliverable",
-            Self::Collection => "collection",
-            Self::NotPacked => "not-packed",
-            Self::NoAddress => "no-address",
-            Self::Changed => "changed",
-            Self::Unknown => "unknown",
-            Self::Unavailable => "unavailable",
-        }
+    pub(super) fn name(self) -> &'static str {
+        self.into()
     }
 
     pub(super) fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|cause| cause.name() == name)
+        name.parse().ok()
     }
 }
 

@@ -7,6 +7,7 @@ use domain::money::has_decimals;
 use domain::{Format, Money, Problem};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::input::parse_pairs;
+use strum::VariantArray as _;
 use text::{Link, Texts};
 use wire::search::{Facets, SearchRequest};
 
@@ -283,7 +284,7 @@ fn formats(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
             chosen: is_chosen,
         })
     };
-    Format::ALL.into_iter().filter_map(choice).collect()
+    Format::VARIANTS.iter().copied().filter_map(choice).collect()
 }
 
 fn conditions(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
