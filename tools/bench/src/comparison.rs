@@ -37,11 +37,6 @@ impl<T> Comparison<T> {
         Ok(comparison)
     }
 
-    /// The results of this build.
-    pub(crate) fn own(&self) -> &[T] {
-        &self.shop
-    }
-
     /// Returns the figure of one value of the results.
     pub(crate) fn figure(&self, what: impl Into<String>, unit: Unit, value: impl Fn(&T) -> f64) -> Figure {
         let shop = self.shop.iter().map(&value).collect();

@@ -3,7 +3,7 @@
 use crate::error::BenchError;
 use crate::shop::TITLES;
 use crate::stats::float;
-use load_client::outcome::{Latency, Outcome, Series};
+use load_client::outcome::{Outcome, Series};
 use load_client::{Faults, Plan, Progress, Scenario};
 use std::fmt;
 use std::time::Duration;
@@ -12,80 +12,52 @@ pub(crate) use load_client::outcome::Load;
 
 /// Length of the warm-up of each run.
 const WARM_UP: Duration = Duration::from_secs(1);
-/// Length of the warm-up with more than [`MANY_CLIENTS`], whose connections take longer to open.
-pub(crate) const LONG_WARM_UP: Duration = Duration::from_secs(2);
-const MANY_CLIENTS: u32 = 1000;
 /// The same seed in every run, so that customers behave the same.
 const SEED: u64 = 1;
 /// The title of all requests that use a single one.
 const TITLE: u32 = 1;
+/// The lookup of that title.
+pub(crate) const LOOKUP_PATH: &str = "/lookup?id=1";
 
 /// The requests of the customers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Ask {
-    /// Look up one book.
-    Lookup,
-    /// List one topic.
-    Search,
     /// Buy one book.
     OneTitle,
     /// Buy any of the shop's books.
     AnyTitle,
-    /// Buy any book of a small shop.
-    FewTitles,
     /// Put any book into a new cart, and check out with an address.
     Delivery,
     /// Search, look up and buy any of the shop's books, as the classic client does.
     Mixed,
-    /// Write a list and read it.
-    Lists,
 }
 
 impl Ask {
-    /// Returns the path of a read, with its query.
-    pub(crate) fn path(self) -> String {
-        match self {
-            Self::Search => "/search?topic=measuring+0".to_owned(),
-            _ => format!("/lookup?id={TITLE}"),
-        }
-    }
-
     fn scenario(self) -> Scenario {
         match self {
-            Self::Lookup => Scenario::Lookup,
-            Self::Search => Scenario::Search,
             Self::OneTitle => Scenario::FlashSale,
-            Self::AnyTitle | Self::FewTitles => Scenario::LongTail,
+            Self::AnyTitle => Scenario::LongTail,
             Self::Delivery => Scenario::Delivery,
             Self::Mixed => Scenario::Mixed,
-            Self::Lists => Scenario::Lists,
         }
     }
 
     /// Returns how many titles the client must know.
     pub(crate) fn titles(self) -> u32 {
         match self {
-            Self::Lookup | Self::Search | Self::OneTitle | Self::Lists => 1,
+            Self::OneTitle => 1,
             Self::AnyTitle | Self::Delivery | Self::Mixed => TITLES,
-            Self::FewTitles => crate::shop::FEW_TITLES,
         }
     }
 }
 
-/// The listing that the client requests before and after a run with one title. The bare server must answer it too.
-pub(crate) const LISTING: &str = "/api/v1/books?limit=1";
-
 impl fmt::Display for Ask {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         to.write_str(match self {
-            Self::Lookup => "cached lookup",
-            Self::Search => "cached search",
             Self::OneTitle => "buys of one title",
             Self::AnyTitle => "buys of 10,000 titles",
-            Self::FewTitles => "buys of 400 titles",
             Self::Delivery => "purchases through the cart",
             Self::Mixed => "searches, lookups and buys",
-            Self::Lists => "lists",
         })
     }
 }
@@ -106,7 +78,7 @@ fn plan(origin: &str, ask: Ask, load: Load, span: Duration) -> Plan {
         scenario: ask.scenario(),
         target: origin.to_owned(),
         load,
-        warm_up: if matches!(load, Load::Clients(clients) if clients > MANY_CLIENTS) { LONG_WARM_UP } else { WARM_UP },
+        warm_up: WARM_UP,
         span,
         seed: SEED,
         titles: ask.titles() as usize,
@@ -136,15 +108,6 @@ pub(crate) fn all_answered(outcome: &Outcome) -> Result<&Series, BenchError> {
     }
     let reason = series.failures.first().map_or("unknown reason", |(reason, _)| reason.as_str());
     Err(BenchError::new(format!("{} of {} requests failed: {reason}", series.failed, series.answered + series.failed)))
-}
-
-/// Returns the latency of requests of this kind. Fails if any request failed.
-pub(crate) fn latency<'a>(outcome: &'a Outcome, kind: &str) -> Result<&'a Latency, BenchError> {
-    all_answered(outcome)?;
-    let series = outcome.series.iter().find(|series| series.name == kind && series.answered > 0);
-    series
-        .map(|series| &series.latency)
-        .ok_or_else(|| BenchError::new(format!("no answered requests of kind {kind} at {}", outcome.target)))
 }
 
 /// Returns the share of confirmed orders that two replicas had on disk when the buyer got the answer.

@@ -19,31 +19,10 @@ pub(crate) struct Postgres(Cluster);
 impl Postgres {
     /// Creates both servers under `directory` with `titles` books, and waits until the standby is synchronous.
     pub(crate) async fn start(install: Install, directory: &Path, titles: u32) -> Result<Self, BenchError> {
-        Self::start_with(install, directory, titles, Listen::Sockets).await
-    }
-
-    /// As [`Self::start`], for a shop that uses the same servers at these ports.
-    pub(crate) async fn start_on(
-        install: Install,
-        directory: &Path,
-        titles: u32,
-        ports: [u16; 2],
-    ) -> Result<Self, BenchError> {
-        Self::start_with(install, directory, titles, Listen::Ports(ports)).await
-    }
-
-    async fn start_with(install: Install, directory: &Path, titles: u32, listen: Listen) -> Result<Self, BenchError> {
-        let cluster = Cluster::start(install, directory, listen).await?;
+        let cluster = Cluster::start(install, directory, Listen::Sockets).await?;
         cluster.add_standby().await?;
         cluster.sql(&pgbench::tables(titles)).await?;
         Ok(Self(cluster))
-    }
-
-    /// Creates a database for a shop in place of the last one, and returns its address for `env.cfg`.
-    pub(crate) async fn empty_database(&self) -> Result<String, BenchError> {
-        self.0.sql("drop database if exists shop with (force)").await?;
-        self.0.sql("create database shop").await?;
-        Ok(format!("postgres://postgres@{}/shop", self.0.hosts()))
     }
 
     /// Measures the sales per second with `clients` clients that buy any of `titles` titles for the time `span`.

@@ -5,7 +5,7 @@ use crate::bare::{Bare, Captured};
 use crate::error::{BenchError, While};
 use crate::figures::{Figure, Unit};
 use crate::floor::{self, client};
-use crate::load::Ask;
+use crate::load::LOOKUP_PATH;
 use crate::shop::{Shop, TITLES};
 use crate::stats::percentile;
 use std::time::Instant;
@@ -17,7 +17,7 @@ const TITLES_PER_ROUND: u32 = 500;
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let http = client()?;
     let shop = Shop::open(&setting.place).await?;
-    let captured = Captured::fetch(&http, &shop.origin(), &Ask::Lookup.path()).await?;
+    let captured = Captured::fetch(&http, &shop.origin(), LOOKUP_PATH).await?;
     let bare = Bare::start(&[captured]).await?;
     let (mut cold, mut bought, mut hits, mut calls) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     // Each round uses its own titles. The captured one is in none of them.
@@ -31,7 +31,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
             buy.error_for_status().during("buying a book")?;
             after.push(get(&http, &url).await?);
         }
-        let call = floor::measure(&setting.place.scratch, &bare, &Ask::Lookup.path(), setting.span / 4).await?.call;
+        let call = floor::measure(&setting.place.scratch, &bare, LOOKUP_PATH, setting.span / 4).await?.call;
         let p50 = |values: &[f64]| {
             let missing = || BenchError::new("the shop has too few titles for this many rounds: use fewer rounds");
             percentile(values, 50).ok_or_else(missing)

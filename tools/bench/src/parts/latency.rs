@@ -5,7 +5,7 @@ use crate::bare::{Bare, Captured};
 use crate::error::BenchError;
 use crate::figures::{Figure, Unit};
 use crate::floor::{self, client};
-use crate::load::{self, Ask, Load};
+use crate::load::{self, Ask, LOOKUP_PATH, Load};
 use crate::shop::Shop;
 
 /// Clients that reach the maximum rate.
@@ -13,7 +13,7 @@ const PEAK_CLIENTS: u32 = 256;
 
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let shop = Shop::open(&setting.place).await?;
-    let captured = Captured::fetch(&client()?, &shop.origin(), &Ask::Lookup.path()).await?;
+    let captured = Captured::fetch(&client()?, &shop.origin(), LOOKUP_PATH).await?;
     let bare = Bare::start(&[captured]).await?;
     let (mut peaks, mut medians, mut tails) = (Vec::new(), Vec::new(), Vec::new());
     let (mut floors, mut floor_tails, mut writes, mut calls) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
@@ -23,7 +23,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
         single.push(load::ms(load::all_answered(&outcome)?.latency.p50));
         let outcome = load::run(&shop.origin(), Ask::OneTitle, Load::Clients(PEAK_CLIENTS), setting.span).await?;
         let peak = load::all_answered(&outcome)?.per_second;
-        let floor = floor::measure(&setting.place.scratch, &bare, &Ask::Lookup.path(), setting.span / 2).await?;
+        let floor = floor::measure(&setting.place.scratch, &bare, LOOKUP_PATH, setting.span / 2).await?;
         let half = Load::Rate(load::rate(peak / 2.0));
         let outcome = load::run(&shop.origin(), Ask::OneTitle, half, setting.span).await?;
         let latency = load::all_answered(&outcome)?.latency;
