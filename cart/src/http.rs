@@ -38,7 +38,7 @@ impl AppState {
     /// The layout status. Returns an error while the replica still asks the others for a layout.
     fn layout_status(&self) -> Result<Arc<LayoutStatus>, Problem> {
         let message = "this replica does not know the layout yet; try again in a moment";
-        self.objects.layout_status().ok_or_else(|| Problem::definite(503, ProblemKind::LayoutUnknown, message))
+        self.objects.layout_status().ok_or_else(|| Problem::definite(ProblemKind::LayoutUnknown, message))
     }
 }
 

@@ -36,7 +36,7 @@ pub(crate) async fn change(
     let duty = peers.begin_duty(&first).await?;
     let decisions = peers.replica.execute(Command::ChangeBalances(request)).await?.balances();
     drop(duty);
-    let unconfirmed = |problem: Problem| Problem::uncertain(503, ProblemKind::BalancesUnavailable, problem.detail);
+    let unconfirmed = |problem: Problem| Problem::uncertain(ProblemKind::BalancesUnavailable, problem.detail);
     // Also after a repetition, because the first request may have given up at this point.
     if decisions.iter().any(Result::is_ok) {
         spread_journals(peers).await.map_err(unconfirmed)?;
@@ -60,7 +60,7 @@ async fn check_role(peers: &Peers) -> Result<String, Problem> {
     let first = find_decider(peers).await?;
     if !peers.acts_for(&first) {
         let detail = format!("{first} or its stand-in decides about gift cards");
-        return Err(Problem::definite(421, ProblemKind::DecidedElsewhere, detail));
+        return Err(Problem::definite(ProblemKind::DecidedElsewhere, detail));
     }
     Ok(first)
 }
@@ -98,7 +98,7 @@ async fn check_cancellation(peers: &Peers, order: OrderId) -> Result<(), Problem
     if stock::is_cancelled_for_good(&sales, &steps, |actor| published.held.retired.contains_key(&actor)) {
         return Ok(());
     }
-    Err(Problem::definite(409, ProblemKind::OrderChanged, "the order has a sale that is not cancelled"))
+    Err(Problem::definite(ProblemKind::OrderChanged, "the order has a sale that is not cancelled"))
 }
 
 async fn read_all_journals(peers: &Peers) -> Result<(), Problem> {
@@ -134,5 +134,5 @@ async fn spread_journals(peers: &Peers) -> Result<(), Problem> {
 }
 
 fn unavailable(reason: &str) -> Problem {
-    Problem::definite(503, ProblemKind::BalancesUnavailable, format!("gift cards need all catalogs, but {reason}"))
+    Problem::definite(ProblemKind::BalancesUnavailable, format!("gift cards need all catalogs, but {reason}"))
 }

@@ -87,7 +87,7 @@ impl Counting {
                 Some(_) if used.contains(&reference) => CountOutcome::Repeated,
                 Some(_) if count.is_promise && self.has_released_orders(item).await? => {
                     let detail = "Customers have been told that their copies are here. Count the book instead.";
-                    CountOutcome::Failed(Box::new(Problem::definite(409, ProblemKind::StepNotAllowed, detail)))
+                    CountOutcome::Failed(Box::new(Problem::definite(ProblemKind::StepNotAllowed, detail)))
                 }
                 Some(stock) => compare(count, *stock),
             };
@@ -141,11 +141,9 @@ impl Counting {
         self.record_losses(item, missing, cause, duty).await?;
         let command = Command::ReceivePromised { item, promised: before.total() - missing, delivered, reference };
         self.seller.adjust_one(item, command.caused(cause.clone())).await.map_err(|problem| match problem.kind {
-            ProblemKind::NotEnough => Problem::definite(
-                503,
-                ProblemKind::Busy,
-                "A customer has just ordered this book. Send the delivery again.",
-            ),
+            ProblemKind::NotEnough => {
+                Problem::definite(ProblemKind::Busy, "A customer has just ordered this book. Send the delivery again.")
+            }
             _ => problem,
         })
     }

@@ -199,7 +199,7 @@ impl Finder {
         };
         let turn = tokio::time::timeout(MAX_WAIT, self.0.turns.clone().acquire_owned()).await;
         let turn = turn.ok().and_then(Result::ok).ok_or_else(|| {
-            Problem::definite(503, ProblemKind::Busy, "too many searches are running; try again in a moment")
+            Problem::definite(ProblemKind::Busy, "too many searches are running; try again in a moment")
         })?;
         let searched = tokio::task::spawn_blocking(move || {
             let done = index.search(&ask).map(then);
@@ -222,7 +222,6 @@ impl Finder {
 
 fn not_yet(reason: &str) -> Problem {
     Problem::definite(
-        503,
         ProblemKind::SearchNotReady,
         format!("the search index is not ready: {reason}; try again in a moment"),
     )

@@ -106,7 +106,7 @@ impl Handovers {
     async fn pass_journals(&self, stand_in: &Member, to: ActorId) -> Result<(), Problem> {
         // Every reader of the handover has to know whose actor the stand-in is.
         let caught_up = self.peers.links.catch_up_with(stand_in).await;
-        caught_up.map_err(|error| Problem::definite(503, ProblemKind::PeerUnavailable, error.to_string()))?;
+        caught_up.map_err(|error| Problem::definite(ProblemKind::PeerUnavailable, error.to_string()))?;
         let _pause = self.peers.duties.pause().await?;
         let published = self.peers.replica.published();
         for journal in published.me.into_iter().flat_map(|me| published.held.journals_written_by(me)) {
@@ -130,7 +130,7 @@ pub(crate) async fn hand_back(peers: &Peers, request: &HandBack) -> Result<(), P
     if let Some(peer) = peers.peer(&request.from) {
         // From now on, this catalog has to ask that one for its copies. So it has to know the peer's actor, and that it is up.
         let caught_up = peers.links.catch_up_with(peer).await;
-        caught_up.map_err(|error| Problem::definite(503, ProblemKind::PeerUnavailable, error.to_string()))?;
+        caught_up.map_err(|error| Problem::definite(ProblemKind::PeerUnavailable, error.to_string()))?;
         let began = Instant::now();
         while peers.fleet.is_down(&peer.name)
             && began.elapsed() < Patience::Request.with_round_trip(peers.fleet.round_trip())

@@ -142,7 +142,7 @@ impl Imports {
         let path = self.path_of(id);
         let mut jobs = self.inner.jobs.lock();
         if jobs.values().filter(|job| !job.is_over()).count() >= MAX_ACTIVE {
-            return Err(Problem::from_message(429, ProblemKind::TooManyImports, ImportError::Busy));
+            return Err(Problem::from_message(ProblemKind::TooManyImports, ImportError::Busy));
         }
         self.prune(&mut jobs);
         let kept: Vec<_> = jobs.values().filter(|job| job.status().is_kept).collect();
@@ -183,8 +183,7 @@ impl Imports {
     pub(crate) async fn take(&self, id: Uuid, from: u64, bytes: Vec<u8>) -> Result<(), Problem> {
         let job = self.job(id)?;
         let taken = self.inner.runtime.spawn_blocking(move || job.take(from, &bytes)).await;
-        taken
-            .unwrap_or_else(|_| Err(Problem::definite(500, ProblemKind::UploadFailed, "the file could not be written")))
+        taken.unwrap_or_else(|_| Err(Problem::definite(ProblemKind::UploadFailed, "the file could not be written")))
     }
 
     /// Completes the upload, and starts the check and the import.
@@ -283,7 +282,7 @@ impl Imports {
     fn job(&self, id: Uuid) -> Result<Arc<Job>, Problem> {
         let jobs = self.inner.jobs.lock();
         let gone = "This catalog has no record of that import. Either the catalog has been restarted, or the import finished long ago.";
-        jobs.get(&id).cloned().ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchImport, gone))
+        jobs.get(&id).cloned().ok_or_else(|| Problem::definite(ProblemKind::NoSuchImport, gone))
     }
 }
 

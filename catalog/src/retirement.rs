@@ -63,7 +63,7 @@ impl Retirements {
         if let Some(taker) = taker(members, &request.replicas).filter(|taker| *taker != me) {
             let detail =
                 format!("only {taker} can retire these replicas, so that no two replicas do it at the same time");
-            return Err(Problem::definite(409, ProblemKind::WrongTaker, detail));
+            return Err(Problem::definite(ProblemKind::WrongTaker, detail));
         }
         let Ok(_turn) = tokio::time::timeout(TURN, self.turn.lock()).await else {
             return Err(refused("another retirement is under way here; wait for it to finish"));
@@ -183,9 +183,9 @@ impl Retirements {
 }
 
 fn refused(reason: impl Into<String>) -> Problem {
-    Problem::definite(409, ProblemKind::RetirementRefused, reason)
+    Problem::definite(ProblemKind::RetirementRefused, reason)
 }
 
 fn starting() -> Problem {
-    Problem::definite(503, ProblemKind::Starting, "this replica is still checking its identity; try again in a moment")
+    Problem::definite(ProblemKind::Starting, "this replica is still checking its identity; try again in a moment")
 }

@@ -224,7 +224,7 @@ impl Seller {
                     "{peer} is not responding, and it may have sold some of these units; try again when it is up, or \
                      use delta, or force=true to count without it"
                 );
-                Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail))
+                Err(Problem::definite(ProblemKind::PeerUnavailable, detail))
             }
             Ok(()) | Err(_) => Ok(()),
         }
@@ -264,7 +264,7 @@ impl Seller {
                 break;
             }
         }
-        let moving = Problem::definite(503, ProblemKind::UnitsMoving, MOVING);
+        let moving = Problem::definite(ProblemKind::UnitsMoving, MOVING);
         failures.extend(commands.into_keys().map(|item| (item, moving.clone())));
         failures
     }
@@ -276,19 +276,17 @@ impl Seller {
             Ok(()) => return Ok(None),
             Err(AdjustError::Short { item, held, missing }) => (item, held, missing),
             Err(error @ AdjustError::NoSuchItem { .. }) => {
-                return Err(Problem::definite(404, ProblemKind::NoSuchItem, error.to_string()));
+                return Err(Problem::definite(ProblemKind::NoSuchItem, error.to_string()));
             }
             Err(error @ AdjustError::OtherUse) => {
-                return Err(Problem::definite(422, ProblemKind::KeyReused, error.to_string()).at("Idempotency-Key"));
+                return Err(Problem::definite(ProblemKind::KeyReused, error.to_string()).at("Idempotency-Key"));
             }
         };
         let lack = self.lack(item, held, held + missing).await?;
         let elsewhere: u64 = lack.holders.iter().map(|holder| holder.units).sum();
         if elsewhere < missing {
             let left = held + elsewhere;
-            return Err(
-                Problem::from_message(409, ProblemKind::NotEnough, StockRemark::Negative(item, left)).at("delta")
-            );
+            return Err(Problem::from_message(ProblemKind::NotEnough, StockRemark::Negative(item, left)).at("delta"));
         }
         Ok(Some(lack))
     }

@@ -155,7 +155,6 @@ impl Catalogs {
 
     async fn ask_each_to_advance(&self, path: &str, request: &impl Serialize) -> Result<RecordedSale, Problem> {
         let mut last_error = Problem::definite(
-            503,
             ProblemKind::SellerUnavailable,
             "no catalog replica is responding; try again in a moment",
         );
@@ -165,7 +164,7 @@ impl Catalogs {
                 Ok(recorded) => return Ok(recorded),
                 Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::DecidedElsewhere => {
                     let detail = format!("{}; it is not responding, so try again when it is up", problem.detail);
-                    last_error = Problem::definite(503, ProblemKind::DecidedElsewhere, detail);
+                    last_error = Problem::definite(ProblemKind::DecidedElsewhere, detail).with_status(503);
                 }
                 // This catalog has not yet received the sale or its release. Try the next one.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => (),
@@ -176,10 +175,8 @@ impl Catalogs {
                     self.fleet.failed(&catalog.name, &error);
                     tracing::warn!(catalog = %catalog.name, %error, "a catalog replica did not respond to an order update");
                     let detail = format!("{} did not respond; check the order again in a moment", catalog.name);
-                    last_error = Problem {
-                        definite: error.definite(),
-                        ..Problem::uncertain(503, ProblemKind::NoAnswer, detail)
-                    };
+                    last_error =
+                        Problem { definite: error.definite(), ..Problem::uncertain(ProblemKind::NoAnswer, detail) };
                 }
             }
         }

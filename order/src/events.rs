@@ -57,7 +57,6 @@ impl Events {
         let stored = self.coordinator.replica.execute(command).await.map_err(|error| error.problem())?;
         let refused = || {
             Problem::definite(
-                409,
                 ProblemKind::OrderChanged,
                 "This is not possible in the order's current state. Nothing was changed.",
             )
@@ -70,7 +69,7 @@ impl Events {
     /// The series of the numbers of invoices and credit notes, such as `A3F9C1-2026`. It names the actor: after the loss of a disk, no replica knows
     /// which numbers the former actor has used.
     fn series(&self, year: i16) -> Result<String, Problem> {
-        let starting = || Problem::definite(503, ProblemKind::NotNow, "this order replica is starting; try again");
+        let starting = || Problem::definite(ProblemKind::NotNow, "this order replica is starting; try again");
         let actor = self.coordinator.replica.published().me.ok_or_else(starting)?.to_string().to_uppercase();
         Ok(format!("{}{actor:.5}-{year}", self.letter))
     }

@@ -22,7 +22,7 @@ impl Events {
     /// The reason, and whether the order may have been cancelled all the same.
     pub(crate) async fn lapse_order(&self, id: OrderId) -> Result<Order, Problem> {
         let lapse = async {
-            let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "There is no such order.");
+            let unknown = || Problem::definite(ProblemKind::NoSuchOrder, "There is no such order.");
             let stored = self.coordinator.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)?;
             if lapse_ms(&stored.order).is_none_or(|due_ms| deadline_clock_ms() < due_ms) {
                 return Ok(stored.order);

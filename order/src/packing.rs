@@ -47,9 +47,8 @@ impl Coordinator {
 
     async fn store_step(&self, recorded: RecordedSale) -> Result<Receipt, Problem> {
         // The step is in the catalog's journal, where an order replica will find it.
-        let unsure = |reason: String| {
-            Problem::uncertain(503, ProblemKind::StepNotStored, format!("{reason}; check the order again"))
-        };
+        let unsure =
+            |reason: String| Problem::uncertain(ProblemKind::StepNotStored, format!("{reason}; check the order again"));
         let stored = self.store_order(recorded, false).await.map_err(|error| unsure(error.to_string()))?;
         let stored =
             stored.ok_or_else(|| unsure("the catalog replica that made the change is being retired".into()))?;

@@ -16,7 +16,6 @@ fn shown(layout_status: &LayoutStatus) -> LayoutReport {
 /// Returns the refusal of a shop without layouts.
 fn shared_store() -> Problem {
     Problem::definite(
-        409,
         ProblemKind::SharedStore,
         "all cart replicas share their data in PostgreSQL, so there is nothing to place",
     )

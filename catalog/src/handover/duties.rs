@@ -38,7 +38,7 @@ impl Duties {
 
     /// Waits for the work in progress. No more begins until the guard is dropped.
     pub(super) async fn pause(&self) -> Result<RwLockWriteGuard<'_, ()>, Problem> {
-        let busy = |_| Problem::definite(503, ProblemKind::Busy, "a stock count or an import is taking too long");
+        let busy = |_| Problem::definite(ProblemKind::Busy, "a stock count or an import is taking too long");
         tokio::time::timeout(MAX_WAIT, self.work.write()).await.map_err(busy)
     }
 
@@ -124,7 +124,7 @@ impl Peers {
         let duty = self.hold_journals().await;
         self.load_names().await?;
         let detail = || format!("another catalog does the work of {name} now; try again in a moment");
-        self.acts_for(name).then_some(duty).ok_or_else(|| Problem::definite(503, ProblemKind::HandedOver, detail()))
+        self.acts_for(name).then_some(duty).ok_or_else(|| Problem::definite(ProblemKind::HandedOver, detail()))
     }
 
     /// Keeps the journals that this catalog writes here.

@@ -110,7 +110,7 @@ pub(super) async fn note(
 }
 
 fn not_noted(error: &stock::AdjustError) -> Problem {
-    Problem::definite(500, ProblemKind::NoteRejected, error.to_string())
+    Problem::definite(ProblemKind::NoteRejected, error.to_string())
 }
 
 #[cfg(test)]

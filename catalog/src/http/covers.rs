@@ -44,7 +44,7 @@ pub(super) async fn delete(
 
 /// `GET /internal/covers/{hash}`: the bytes of a cover, if this replica has them.
 pub(super) async fn show(_: Insider, app: Data<AppState>, hash: Path<String>) -> Result<HttpResponse, Refusal> {
-    let none = || Refusal(Problem::definite(404, ProblemKind::NoSuchCover, "this replica has no cover with this hash"));
+    let none = || Refusal(Problem::definite(ProblemKind::NoSuchCover, "this replica has no cover with this hash"));
     let hash: Hash = hash.parse().map_err(|_| none())?;
     let bytes = app.store.cover(hash).await?.ok_or_else(none)?;
     let media = Media::detect(&bytes).map_or("application/octet-stream", Media::media_type);

@@ -53,7 +53,6 @@ pub(super) async fn import(
         // If two replicas added a new book, its units would exist twice.
         let home = &app.peers.home_of(book.id).name;
         return Err(Refusal(Problem::definite(
-            409,
             ProblemKind::NotHome,
             format!("item {} must be imported on its home catalog, {home}", book.id),
         )));
@@ -227,8 +226,7 @@ pub(super) async fn next_covers(
 }
 
 fn named(id: &str) -> Result<Uuid, Refusal> {
-    Uuid::try_parse(id)
-        .map_err(|_| Refusal(Problem::definite(404, ProblemKind::NoSuchImport, "There is no such import.")))
+    Uuid::try_parse(id).map_err(|_| Refusal(Problem::definite(ProblemKind::NoSuchImport, "There is no such import.")))
 }
 
 pub(super) async fn undo(

@@ -150,7 +150,6 @@ pub(super) async fn change_price_or_stock(
         let only_half = |error: replica::WriteError| match (change.count, change.delta) {
             (None, None) => error.problem(),
             _ => Problem::uncertain(
-                503,
                 ProblemKind::PartlyApplied,
                 format!("the stock was changed, the price and the tax class were not ({error}); send them alone"),
             ),
@@ -232,7 +231,7 @@ fn problem_from_home(error: &CallError, home: &cluster::ReplicaName) -> Problem 
         CallError::Refused { problem, .. } => (**problem).clone(),
         error => {
             let detail = format!("{home}, which manages this book, is not responding; retry with the same key");
-            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, detail) }
+            Problem { definite: error.definite(), ..Problem::uncertain(ProblemKind::HomeUnavailable, detail) }
                 .because(error.to_string())
         }
     }

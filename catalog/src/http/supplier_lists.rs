@@ -15,7 +15,7 @@ pub(super) async fn replace(
 ) -> Result<Json<()>, Refusal> {
     let list = SupplierList::from_bytes(body.into()).ok_or_else(|| Problem::invalid("body", "the list is damaged"))?;
     let stored = app.supplier_lists.replace(parse(key)?, list).await;
-    stored.map(Json).map_err(|error| Refusal(Problem::definite(503, ProblemKind::NotNow, error.to_string())))
+    stored.map(Json).map_err(|error| Refusal(Problem::definite(ProblemKind::NotNow, error.to_string())))
 }
 
 pub(super) async fn read(_: Insider, app: Data<AppState>, key: Path<String>) -> Result<HttpResponse, Refusal> {

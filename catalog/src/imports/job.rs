@@ -25,9 +25,9 @@ pub(super) fn no_room(error: &io::Error) -> Problem {
     tracing::error!(%error, "can't write an import file");
     match error.kind() {
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
-            Problem::from_message(507, ProblemKind::NoRoomForUpload, ImportError::DiskFull)
+            Problem::from_message(ProblemKind::NoRoomForUpload, ImportError::DiskFull)
         }
-        _ => Problem::from_message(503, ProblemKind::UploadNotStored, ImportError::NotStored),
+        _ => Problem::from_message(ProblemKind::UploadNotStored, ImportError::NotStored),
     }
 }
 
@@ -35,7 +35,7 @@ pub(super) fn no_room(error: &io::Error) -> Problem {
 fn written(file: &Path, end: u64, bytes: &[u8]) -> Result<(), Problem> {
     if end > MAX_BYTES {
         let mib = MAX_BYTES >> 20;
-        return Err(Problem::from_message(413, ProblemKind::TooLarge, ImportError::TooLarge(mib)));
+        return Err(Problem::from_message(ProblemKind::TooLarge, ImportError::TooLarge(mib)));
     }
     let written = OpenOptions::new().create(true).append(true).open(file).and_then(|mut file| file.write_all(bytes));
     written.map_err(|error| no_room(&error))
@@ -190,14 +190,14 @@ impl Job {
         let Status { phase, bytes: have, .. } = self.status();
         let end = from.saturating_add(bytes.len() as u64);
         if phase != Phase::Arriving {
-            return Err(Problem::from_message(409, ProblemKind::UploadClosed, ImportError::UploadClosed));
+            return Err(Problem::from_message(ProblemKind::UploadClosed, ImportError::UploadClosed));
         }
         if end <= have {
             return Ok(());
         }
         if from != have {
             let detail = format!("{have} bytes of this file have arrived; continue at that offset");
-            return Err(Problem::definite(409, ProblemKind::WrongUploadOffset, detail));
+            return Err(Problem::definite(ProblemKind::WrongUploadOffset, detail));
         }
         if let Err(problem) = written(&file, end, bytes) {
             drop(file);
@@ -214,11 +214,7 @@ impl Job {
     pub(super) fn begin(&self) -> Result<(), Problem> {
         let mut state = self.state.lock();
         if state.status.phase != Phase::Arriving {
-            return Err(Problem::definite(
-                409,
-                ProblemKind::ImportBegun,
-                "This import has already started or finished.",
-            ));
+            return Err(Problem::definite(ProblemKind::ImportBegun, "This import has already started or finished."));
         }
         state.status.phase = Phase::Checking;
         Ok(())
@@ -228,7 +224,7 @@ impl Job {
     pub(super) fn begin_again(&self, options: ImportOptions) -> Result<(), Problem> {
         let mut state = self.state.lock();
         if !state.status.is_kept {
-            return Err(Problem::from_message(409, ProblemKind::ImportBegun, ImportError::FileGone));
+            return Err(Problem::from_message(ProblemKind::ImportBegun, ImportError::FileGone));
         }
         let Status { id, began_ms, bytes, .. } = state.status;
         let name = state.status.options.name.clone();
@@ -306,8 +302,7 @@ impl Job {
     pub(super) fn begin_undo(&self) -> Result<bool, Problem> {
         let status = &mut self.state.lock().status;
         let undo = status.undo.as_mut().filter(|_| status.phase.is_over());
-        let undo =
-            undo.ok_or_else(|| Problem::from_message(409, ProblemKind::ImportBegun, ImportError::NothingToUndo))?;
+        let undo = undo.ok_or_else(|| Problem::from_message(ProblemKind::ImportBegun, ImportError::NothingToUndo))?;
         let begins = undo.is_possible();
         if begins {
             *undo = Undo { phase: UndoPhase::Running, restored: undo.restored, list: undo.list, ..Undo::default() };

@@ -91,7 +91,7 @@ fn missing(peer: &Member, reason: &str) -> Problem {
          retire it at the same time",
         peer.name
     );
-    Problem::definite(503, ProblemKind::PeerUnavailable, detail)
+    Problem::definite(ProblemKind::PeerUnavailable, detail)
 }
 
 /// The actors that no replica uses any more.
@@ -116,7 +116,6 @@ impl UnusedActors {
         for name in &request.replicas {
             if !incarnations.values().any(|candidate| candidate == name) {
                 return Err(Problem::definite(
-                    404,
                     ProblemKind::NeverMember,
                     format!("this shop has never had a replica called {name}"),
                 ));
@@ -198,7 +197,7 @@ impl UnusedActors {
                     "{name} is running as actor {actor} and has no former actor: none of its units are stranded. To \
                      remove it, stop it first"
                 );
-                return Err(Problem::definite(409, ProblemKind::StillRunning, detail));
+                return Err(Problem::definite(ProblemKind::StillRunning, detail));
             }
         }
         Ok(())
@@ -232,7 +231,7 @@ pub(super) async fn last_sales(
         let page = page.map_err(|error| {
             let detail =
                 format!("{} may hold recent sales that no other replica has: {error}. Start it first", order.name);
-            Problem::definite(503, ProblemKind::EvidenceUnavailable, detail)
+            Problem::definite(ProblemKind::EvidenceUnavailable, detail)
         })?;
         sales.extend(page.sales);
         from = page.next;

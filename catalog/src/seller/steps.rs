@@ -112,7 +112,7 @@ impl Seller {
                 "the order was sold by several replicas, and {peer} may have changed it but is not responding; try \
                  again when it is up"
             );
-            return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));
+            return Err(Problem::definite(ProblemKind::PeerUnavailable, detail));
         }
         execute(command(instead_of, true)).await?.map_err(|error| problem(&error))
     }
@@ -135,9 +135,9 @@ fn problem(error: &AdvanceError) -> Problem {
     let detail = error.to_string();
     match error {
         AdvanceError::DecidedBy(_) | AdvanceError::SeveralSales => elsewhere("another replica"),
-        AdvanceError::Unknown | AdvanceError::NotReleased => Problem::definite(404, ProblemKind::NoSuchOrder, detail),
-        AdvanceError::NoSuchStep { .. } => Problem::definite(409, ProblemKind::StepNotAllowed, detail).at("to"),
-        AdvanceError::OtherDelivery => Problem::definite(422, ProblemKind::KeyReused, detail),
+        AdvanceError::Unknown | AdvanceError::NotReleased => Problem::definite(ProblemKind::NoSuchOrder, detail),
+        AdvanceError::NoSuchStep { .. } => Problem::definite(ProblemKind::StepNotAllowed, detail).at("to"),
+        AdvanceError::OtherDelivery => Problem::definite(ProblemKind::KeyReused, detail),
     }
 }
 
@@ -145,5 +145,5 @@ fn problem(error: &AdvanceError) -> Problem {
 /// order and the desk shows refusals.
 fn elsewhere(who: &str) -> Problem {
     let detail = format!("only {who}, which manages the order, can change its state");
-    Problem::definite(421, ProblemKind::DecidedElsewhere, detail)
+    Problem::definite(ProblemKind::DecidedElsewhere, detail)
 }

@@ -13,6 +13,7 @@ const MAX_BYTES: usize = 255;
 
 /// One of the values that lead to a bucket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr)]
+#[strum(const_into_str)]
 pub enum BucketField {
     #[strum(serialize = "backup_s3_endpoint")]
     Endpoint,
@@ -28,8 +29,8 @@ pub enum BucketField {
 
 impl BucketField {
     /// Its key in `env.cfg` and in a recovery file.
-    pub fn key(self) -> &'static str {
-        self.into()
+    pub const fn key(self) -> &'static str {
+        self.into_str()
     }
 
     pub(crate) fn from_key(key: &str) -> Option<Self> {

@@ -388,16 +388,16 @@ impl From<BalanceRefusal> for Problem {
     fn from(refusal: BalanceRefusal) -> Self {
         let detail = format!("{refusal}.");
         match refusal {
-            BalanceRefusal::OtherAmount => Self::definite(422, ProblemKind::KeyReused, detail).at("Idempotency-Key"),
-            BalanceRefusal::UsedUp => Self::definite(409, ProblemKind::CodeRefused, detail).at("discount_code"),
-            BalanceRefusal::Overtaken => Self::uncertain(503, ProblemKind::BalancesUnavailable, detail),
+            BalanceRefusal::OtherAmount => Self::definite(ProblemKind::KeyReused, detail).at("Idempotency-Key"),
+            BalanceRefusal::UsedUp => Self::definite(ProblemKind::CodeRefused, detail).at("discount_code"),
+            BalanceRefusal::Overtaken => Self::uncertain(ProblemKind::BalancesUnavailable, detail),
             BalanceRefusal::Unknown
             | BalanceRefusal::Blocked
             | BalanceRefusal::Expired
             | BalanceRefusal::Short(_)
             | BalanceRefusal::Returned
             | BalanceRefusal::RefusedBefore
-            | BalanceRefusal::Overdrawn => Self::definite(409, ProblemKind::GiftCardRefused, detail),
+            | BalanceRefusal::Overdrawn => Self::definite(ProblemKind::GiftCardRefused, detail),
         }
     }
 }

@@ -59,10 +59,10 @@ pub struct Reason(pub String);
 
 impl Problem {
     /// An error after which nothing has happened.
-    pub fn definite(status: u16, kind: ProblemKind, detail: impl Into<String>) -> Self {
+    pub fn definite(kind: ProblemKind, detail: impl Into<String>) -> Self {
         Self {
+            status: kind.status(),
             kind,
-            status,
             detail: detail.into(),
             value: None,
             definite: true,
@@ -75,15 +75,15 @@ impl Problem {
     }
 
     /// Like [`Self::definite`], for an error that staff may read.
-    pub fn from_message(status: u16, kind: ProblemKind, message: impl Into<Message>) -> Self {
+    pub fn from_message(kind: ProblemKind, message: impl Into<Message>) -> Self {
         let message = message.into();
-        let problem = Self::definite(status, kind, message.to_string());
+        let problem = Self::definite(kind, message.to_string());
         Self { value: Some(Box::new(message)), ..problem }
     }
 
     /// Like [`Self::invalid`], for an error that staff may read.
     pub fn invalid_value(field: &str, message: impl Into<Message>) -> Self {
-        Self::from_message(422, ProblemKind::Invalid, message).at(field)
+        Self::from_message(ProblemKind::Invalid, message).at(field)
     }
 
     pub fn message(&self) -> Message {
@@ -91,8 +91,14 @@ impl Problem {
     }
 
     /// An error after which the operation may have happened: the caller asks again with the same key.
-    pub fn uncertain(status: u16, kind: ProblemKind, detail: impl Into<String>) -> Self {
-        Self { definite: false, ..Self::definite(status, kind, detail) }
+    pub fn uncertain(kind: ProblemKind, detail: impl Into<String>) -> Self {
+        Self { definite: false, ..Self::definite(kind, detail) }
+    }
+
+    /// Replaces the usual status of the problem's kind.
+    #[must_use]
+    pub fn with_status(self, status: u16) -> Self {
+        Self { status, ..self }
     }
 
     /// Adds the invalid part of the request.
@@ -111,12 +117,12 @@ impl Problem {
 
     /// 429: too many requests. Nothing has happened; the caller can repeat the request after this many seconds.
     pub fn too_often(after_s: NonZeroU16, detail: impl Into<String>) -> Self {
-        Self { after_s: Some(after_s), ..Self::definite(429, ProblemKind::RateLimited, detail) }
+        Self { after_s: Some(after_s), ..Self::definite(ProblemKind::RateLimited, detail) }
     }
 
     /// 400: a parameter is missing, or the body can't be read.
     pub fn missing(field: &str, detail: impl Into<String>) -> Self {
-        Self::definite(400, ProblemKind::Missing, detail).at(field)
+        Self::definite(ProblemKind::Missing, detail).at(field)
     }
 
     /// 422, for a sentence that starts with the name of the field and a colon.
@@ -128,6 +134,6 @@ impl Problem {
 
     /// 422: a parameter has the wrong type or is out of range.
     pub fn invalid(field: &str, detail: impl Into<String>) -> Self {
-        Self::definite(422, ProblemKind::Invalid, detail).at(field)
+        Self::definite(ProblemKind::Invalid, detail).at(field)
     }
 }

@@ -331,31 +331,28 @@ impl Refused {
         match self {
             Self::Short { lines } => shortfall::published(lines),
             Self::OtherBasket { .. } => Problem::definite(
-                422,
                 ProblemKind::OtherBasket,
                 "This Idempotency-Key belongs to a different order; use a new key",
             )
             .at("Idempotency-Key"),
             Self::HeldElsewhere { item, holder } if self.is_stranded() => Problem::definite(
-                503,
                 ProblemKind::HeldElsewhere,
                 format!(
                     "The remaining units of item {item} belong to {holder}. They can be sold again after an operator has run `bookend catalog retire`"
                 ),
             ),
             Self::HeldElsewhere { item, holder } => Problem::definite(
-                503,
                 ProblemKind::HeldElsewhere,
                 format!("The item with id {item} is held by {holder}, which is not responding; try again in a moment"),
             ),
             Self::NeedsPatience { item, .. } => Problem::definite(
-                503,
                 ProblemKind::NeedsPatience,
                 format!("The item with id {item} is not at this replica; try again in a moment"),
             ),
-            Self::NotNow { status, reason } => Problem::definite(*status, ProblemKind::NotNow, reason.clone()),
+            Self::NotNow { status, reason } => {
+                Problem::definite(ProblemKind::NotNow, reason.clone()).with_status(*status)
+            }
             Self::Unsure { reason } => Problem::uncertain(
-                503,
                 ProblemKind::NoAnswer,
                 format!("The purchase may still have gone through ({reason}); retry with the same Idempotency-Key"),
             ),

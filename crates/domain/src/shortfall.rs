@@ -32,13 +32,13 @@ impl Shortfall {
         let Self { item, left, .. } = self;
         match left {
             None => no_such_item(*item),
-            Some(0) if self.on_sale.is_some() => Problem::definite(404, ProblemKind::SoldOut, self.words()),
+            Some(0) if self.on_sale.is_some() => Problem::definite(ProblemKind::SoldOut, self.words()),
             Some(0) => {
                 let detail = format!("The item with id {item} is no longer present in the catalog server");
-                Problem::definite(404, ProblemKind::SoldOut, detail)
+                Problem::definite(ProblemKind::SoldOut, detail)
             }
             Some(left) => {
-                Problem::definite(409, ProblemKind::NotEnough, format!("The item with id {item} has only {left} left"))
+                Problem::definite(ProblemKind::NotEnough, format!("The item with id {item} has only {left} left"))
                     .at("quantity")
             }
         }
@@ -68,7 +68,7 @@ pub fn kind(lines: &[Shortfall]) -> &'static str {
 
 /// The problem of a book that the shop does not have.
 pub fn no_such_item(item: ItemId) -> Problem {
-    Problem::definite(404, ProblemKind::NoSuchItem, format!("Item with id {item} not found in the catalog server."))
+    Problem::definite(ProblemKind::NoSuchItem, format!("Item with id {item} not found in the catalog server."))
 }
 
 /// The problem for callers of the published API. For a single line it has the published text.
@@ -83,7 +83,6 @@ pub(crate) fn published(lines: &[Shortfall]) -> Problem {
 pub fn not_enough(lines: &[Shortfall]) -> Problem {
     let words: Vec<String> = lines.iter().map(Shortfall::words).collect();
     let problem = Problem::definite(
-        409,
         ProblemKind::NotEnough,
         format!("The order can't be supplied in full, so nothing was bought: {}.", words.join("; ")),
     );

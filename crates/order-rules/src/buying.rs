@@ -43,18 +43,15 @@ impl From<&PurchaseError> for Problem {
         let problem = match error {
             PurchaseError::Refused(refused) => refused.problem(),
             PurchaseError::OverLimit(_) => Self::definite(
-                403,
                 ProblemKind::OrderLimit,
                 "The shop can't accept any more unpaid orders from you today: nothing was bought. Please contact the shop. Callers \
                  with an API token have no limit.",
             ),
             PurchaseError::Unreachable(_) => Self::definite(
-                503,
                 ProblemKind::CheckoutUnavailable,
                 "Checkout is paused: nothing was bought. Try again in a moment, with the same Idempotency-Key.",
             ),
             PurchaseError::Uncertain(_) => Self::uncertain(
-                503,
                 ProblemKind::NoAnswer,
                 "No response was received, but the purchase may have gone through. Retry with the same \
                  Idempotency-Key: the order will only be placed once.",

@@ -51,7 +51,7 @@ impl From<CorrectionError> for Problem {
     fn from(error: CorrectionError) -> Self {
         let detail = error.to_string();
         match error {
-            CorrectionError::Outdated => Self::definite(409, ProblemKind::OrderChanged, detail),
+            CorrectionError::Outdated => Self::definite(ProblemKind::OrderChanged, detail),
             CorrectionError::NoSuchLine => Self::invalid("item", detail),
             CorrectionError::Amount(_) => Self::invalid("amount_cents", detail),
             CorrectionError::Recipient | CorrectionError::Place => Self::invalid("recipient", detail),
@@ -60,7 +60,7 @@ impl From<CorrectionError> for Problem {
             | CorrectionError::Closed
             | CorrectionError::Packed
             | CorrectionError::Awaited
-            | CorrectionError::Unchanged => Self::definite(409, ProblemKind::StepNotAllowed, detail),
+            | CorrectionError::Unchanged => Self::definite(ProblemKind::StepNotAllowed, detail),
         }
     }
 }

@@ -65,7 +65,7 @@ impl From<Prohibition> for Problem {
     fn from(prohibition: Prohibition) -> Self {
         let is_unpaid = matches!(prohibition, Prohibition::Unpaid | Prohibition::UnpaidOnline | Prohibition::PaidBack);
         let kind = if is_unpaid { ProblemKind::NotPaid } else { ProblemKind::StepNotAllowed };
-        Self::definite(409, kind, prohibition.to_string())
+        Self::definite(kind, prohibition.to_string())
     }
 }
 

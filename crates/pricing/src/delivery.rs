@@ -204,6 +204,6 @@ impl From<NoDelivery> for Problem {
             NoDelivery::Parcel => "customer.address",
             NoDelivery::Rate => "customer.delivery_rate",
         };
-        Self::definite(409, ProblemKind::NoDelivery, error.to_string()).at(field)
+        Self::definite(ProblemKind::NoDelivery, error.to_string()).at(field)
     }
 }

@@ -34,7 +34,7 @@ impl From<rusqlite::Error> for ReadError {
 impl From<ReadError> for Problem {
     fn from(error: ReadError) -> Self {
         tracing::error!(%error);
-        Self::definite(503, ProblemKind::Unreadable, "this replica can't read its data; try again")
+        Self::definite(ProblemKind::Unreadable, "this replica can't read its data; try again")
     }
 }
 

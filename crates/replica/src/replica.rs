@@ -91,17 +91,17 @@ impl WriteError {
 
     /// The refusal for callers.
     pub fn problem(&self) -> Problem {
-        let (status, kind) = match self {
-            Self::Unsure(_) => return Problem::uncertain(503, ProblemKind::NoAnswer, self.to_string()),
-            Self::Full => (507, ProblemKind::DiskFull),
-            Self::NoDatabase(_) => (503, ProblemKind::DatabaseUnavailable),
-            Self::Busy => (503, ProblemKind::Busy),
-            Self::Stopping => (503, ProblemKind::Stopping),
-            Self::HandedOver => (503, ProblemKind::HandedOver),
-            Self::Ended(_) => (503, ProblemKind::ActorEnded),
-            Self::Rejected(_) => (422, ProblemKind::EntriesRejected),
+        let kind = match self {
+            Self::Unsure(_) => return Problem::uncertain(ProblemKind::NoAnswer, self.to_string()),
+            Self::Full => ProblemKind::DiskFull,
+            Self::NoDatabase(_) => ProblemKind::DatabaseUnavailable,
+            Self::Busy => ProblemKind::Busy,
+            Self::Stopping => ProblemKind::Stopping,
+            Self::HandedOver => ProblemKind::HandedOver,
+            Self::Ended(_) => ProblemKind::ActorEnded,
+            Self::Rejected(_) => ProblemKind::EntriesRejected,
         };
-        Problem::definite(status, kind, self.to_string())
+        Problem::definite(kind, self.to_string())
     }
 }
 

@@ -282,7 +282,7 @@ mod tests {
     async fn refused(request: HttpRequest) -> Result<String, Refusal> {
         Err(Refusal(match request.query_string() {
             "wrong" => Problem::invalid("email", "email: swordfish is none."),
-            _ => Problem::definite(503, ProblemKind::CatalogUnavailable, "Try again.")
+            _ => Problem::definite(ProblemKind::CatalogUnavailable, "Try again.")
                 .because("catalogB did not answer within 400 ms"),
         }))
     }

@@ -119,7 +119,6 @@ pub(crate) fn end_with<B>(response: &mut ServiceResponse<B>) {
 pub(crate) fn too_slow(error: &PayloadError) -> Option<Problem> {
     match error {
         PayloadError::Io(cause) if cause.kind() == io::ErrorKind::TimedOut => Some(Problem::definite(
-            408,
             ProblemKind::BodyTimeout,
             "The body did not arrive in time; nothing was done with it.",
         )),

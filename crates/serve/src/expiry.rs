@@ -138,7 +138,7 @@ pub(crate) fn check(request: &HttpRequest) -> impl FnOnce() -> Result<(), Proble
         Some((validity, readiness)) if !validity.includes(readiness.uptime_ms()) => {
             metrics::counter!(METRIC).increment(1);
             let detail = "The request arrived after its caller had stopped waiting; nothing was done.";
-            Err(Problem::definite(503, ProblemKind::Expired, detail))
+            Err(Problem::definite(ProblemKind::Expired, detail))
         }
         _ => Ok(()),
     }

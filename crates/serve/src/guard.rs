@@ -100,11 +100,7 @@ enum Audience {
 fn authenticate(request: &HttpRequest, audience: Audience) -> Result<(), actix_web::Error> {
     if request.conn_data::<Link>().is_some_and(|link| !link.takes_tokens) {
         let detail = "In a shop on several machines, this works only on one of its machines.";
-        return Err(ErrorStyle::from_request(request).refuse(Problem::definite(
-            403,
-            ProblemKind::NotEncrypted,
-            detail,
-        )));
+        return Err(ErrorStyle::from_request(request).refuse(Problem::definite(ProblemKind::NotEncrypted, detail)));
     }
     let verdict = request
         .app_data::<web::Data<Secrets>>()
@@ -119,25 +115,25 @@ pub(crate) fn check_token(headers: &HeaderMap, secrets: &Secrets) -> Result<(), 
 
 fn no_secrets() -> Result<(), Problem> {
     tracing::error!("a route needs the cluster's token, but the server was started without one");
-    Err(Problem::definite(500, ProblemKind::Internal, "This server does not know its cluster's token."))
+    Err(Problem::definite(ProblemKind::Internal, "This server does not know its cluster's token."))
 }
 
 fn check_headers(headers: &HeaderMap, secrets: &Secrets, audience: Audience) -> Result<(), Problem> {
     let named = same_cluster(headers, secrets)?;
     if !named && matches!(audience, Audience::Replica) {
         let detail = "Only replicas of this cluster may call this: the Bookend-Cluster header is missing.";
-        return Err(Problem::definite(401, ProblemKind::MissingCluster, detail));
+        return Err(Problem::definite(ProblemKind::MissingCluster, detail));
     }
     let Some(token) = bearer(headers) else {
         let detail = "A token is required. Send Authorization: Bearer followed by the content of operator.token.";
-        return Err(Problem::definite(401, ProblemKind::MissingToken, detail));
+        return Err(Problem::definite(ProblemKind::MissingToken, detail));
     };
     // The comparison takes constant time, so that an attacker can't guess the token piece by piece.
     let is = |right: &Token| bool::from(token.as_bytes().ct_eq(right.expose().as_bytes()));
     if is(&secrets.token) || (matches!(audience, Audience::Operator) && is(&secrets.operator)) {
         Ok(())
     } else {
-        Err(Problem::definite(401, ProblemKind::WrongToken, "That token is not valid for this cluster."))
+        Err(Problem::definite(ProblemKind::WrongToken, "That token is not valid for this cluster."))
     }
 }
 
@@ -152,14 +148,14 @@ pub(crate) fn same_cluster(headers: &HeaderMap, secrets: &Secrets) -> Result<boo
     let restore_ms = headers.get(RESTORE_HEADER).and_then(|value| value.to_str().ok()?.parse().ok());
     if same && headers.contains_key(REPLICA_HEADER) && restore_ms != secrets.restore().map(|restore| restore.at_ms) {
         let detail = "The shop was restored from a backup, and one of these two replicas is from before that.";
-        return Err(Problem::definite(403, ProblemKind::WrongCluster, detail));
+        return Err(Problem::definite(ProblemKind::WrongCluster, detail));
     }
     if same {
         return Ok(true);
     }
     let detail =
         format!("This is a replica of cluster {ours}, not the one you specified. Compare the two env.cfg files.");
-    Err(Problem::definite(403, ProblemKind::WrongCluster, detail))
+    Err(Problem::definite(ProblemKind::WrongCluster, detail))
 }
 
 /// Returns the name that the calling replica states, if it is safe to log.

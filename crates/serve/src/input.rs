@@ -125,7 +125,7 @@ fn json_problem(error: &serde_json::Error, path: &str) -> Problem {
     match error.classify() {
         Category::Data => field_problem(&message, path),
         Category::Syntax | Category::Eof | Category::Io => {
-            Problem::definite(400, ProblemKind::BrokenJson, format!("The body is not JSON: {message}."))
+            Problem::definite(ProblemKind::BrokenJson, format!("The body is not JSON: {message}."))
         }
     }
 }
@@ -147,7 +147,7 @@ fn field_problem(message: &str, path: &str) -> Problem {
         None => message.trim_end_matches('.').to_owned(),
     };
     match path {
-        "." | "" => Problem::definite(422, ProblemKind::Invalid, format!("{message}.")),
+        "." | "" => Problem::definite(ProblemKind::Invalid, format!("{message}.")),
         field => Problem::invalid(field, format!("{field}: {message}.")),
     }
 }
@@ -164,11 +164,11 @@ fn join(parent: &str, name: &str) -> String {
 }
 
 fn wrong_media_type(expected: &str) -> Problem {
-    Problem::definite(415, ProblemKind::WrongMediaType, format!("The body must be sent as Content-Type: {expected}."))
+    Problem::definite(ProblemKind::WrongMediaType, format!("The body must be sent as Content-Type: {expected}."))
 }
 
 pub(crate) fn too_large() -> Problem {
-    Problem::definite(413, ProblemKind::TooLarge, "The body is larger than this route allows.")
+    Problem::definite(ProblemKind::TooLarge, "The body is larger than this route allows.")
 }
 
 pub fn unreadable(error: Option<&PayloadError>) -> Problem {
@@ -177,8 +177,8 @@ pub fn unreadable(error: Option<&PayloadError>) -> Problem {
     }
     match error {
         Some(PayloadError::Overflow) => too_large(),
-        Some(error) => Problem::definite(400, ProblemKind::BrokenBody, format!("The body could not be read: {error}.")),
-        None => Problem::definite(400, ProblemKind::BrokenBody, "The body could not be read."),
+        Some(error) => Problem::definite(ProblemKind::BrokenBody, format!("The body could not be read: {error}.")),
+        None => Problem::definite(ProblemKind::BrokenBody, "The body could not be read."),
     }
 }
 
@@ -235,7 +235,7 @@ fn path_error(error: &PathError, request: &HttpRequest) -> Problem {
 fn by_status(status: StatusCode, message: &impl ToString) -> Problem {
     match status {
         StatusCode::PAYLOAD_TOO_LARGE => too_large(),
-        status => Problem::definite(status.as_u16(), ProblemKind::Refused, message.to_string()),
+        status => Problem::definite(ProblemKind::Refused, message.to_string()).with_status(status.as_u16()),
     }
 }
 

@@ -63,7 +63,7 @@ pub fn reject_cross_site(request: &HttpRequest) -> Result<(), Problem> {
         if site.is_none() && error == IntentError::OtherSite {
             log_rejected_origin(page.unwrap_or_default());
         }
-        Problem::definite(403, ProblemKind::CrossSite, format!("{error}."))
+        Problem::definite(ProblemKind::CrossSite, format!("{error}."))
     })
 }
 

@@ -69,7 +69,7 @@ impl Params {
             media if media.ends_with("+json") => params.add_json(body)?,
             _ => {
                 let detail = "Send the body as application/json or application/x-www-form-urlencoded.";
-                return Err(Problem::definite(415, ProblemKind::WrongMediaType, detail));
+                return Err(Problem::definite(ProblemKind::WrongMediaType, detail));
             }
         }
         Ok(params)

@@ -199,12 +199,11 @@ fn framework_problem(request: &HttpRequest, response: &HttpResponse) -> Problem 
     let code = response.status().as_u16();
     match response.status() {
         StatusCode::NOT_FOUND => {
-            Problem::definite(code, ProblemKind::NoSuchRoute, format!("Nothing was found at {}.", request.path()))
+            Problem::definite(ProblemKind::NoSuchRoute, format!("Nothing was found at {}.", request.path()))
         }
         StatusCode::METHOD_NOT_ALLOWED => {
             let method = request.method();
             Problem::definite(
-                code,
                 ProblemKind::MethodNotAllowed,
                 format!("{method} requests are not allowed at {}.", request.path()),
             )
@@ -216,11 +215,12 @@ fn framework_problem(request: &HttpRequest, response: &HttpResponse) -> Problem 
                 why = message.as_deref().unwrap_or("unknown"),
                 "a request failed with an internal error"
             );
-            Problem::uncertain(code, ProblemKind::Internal, "An internal error occurred; the shop's log has the cause.")
+            Problem::uncertain(ProblemKind::Internal, "An internal error occurred; the shop's log has the cause.")
+                .with_status(code)
         }
         status => {
             let reason = status.canonical_reason().unwrap_or("The request was refused");
-            Problem::definite(code, ProblemKind::Refused, message.unwrap_or_else(|| format!("{reason}.")))
+            Problem::definite(ProblemKind::Refused, message.unwrap_or_else(|| format!("{reason}."))).with_status(code)
         }
     }
 }
@@ -246,7 +246,7 @@ mod tests {
     }
 
     fn sold_out() -> Problem {
-        Problem::definite(404, ProblemKind::SoldOut, "none left")
+        Problem::definite(ProblemKind::SoldOut, "none left")
     }
 
     #[tokio::test]
@@ -282,12 +282,12 @@ mod tests {
     #[tokio::test]
     async fn in_both_styles_503_and_429_have_retry_after_and_401_has_www_authenticate() {
         for style in [ErrorStyle::Problem, ErrorStyle::Classic] {
-            let busy = style.answer(&Problem::uncertain(503, ProblemKind::NoAnswer, "not now"));
+            let busy = style.answer(&Problem::uncertain(ProblemKind::NoAnswer, "not now"));
             assert_eq!(header_of(&busy, header::RETRY_AFTER), "1");
             assert!(!busy.headers().contains_key(header::WWW_AUTHENTICATE));
             let often = style.answer(&Problem::too_often(NonZeroU16::MIN.saturating_add(6), "slowly"));
             assert_eq!((often.status().as_u16(), header_of(&often, header::RETRY_AFTER)), (429, "7"));
-            let stranger = style.answer(&Problem::definite(401, ProblemKind::MissingToken, "who are you?"));
+            let stranger = style.answer(&Problem::definite(ProblemKind::MissingToken, "who are you?"));
             assert_eq!(header_of(&stranger, header::WWW_AUTHENTICATE), "Bearer");
             assert!(!stranger.headers().contains_key(header::RETRY_AFTER));
         }
@@ -297,7 +297,7 @@ mod tests {
     async fn a_problem_with_a_status_that_is_not_an_error_is_sent_as_500() {
         for code in [0, 99, 200, 302, 700] {
             for style in [ErrorStyle::Problem, ErrorStyle::Classic] {
-                let answer = style.answer(&Problem::definite(code, ProblemKind::Refused, "odd"));
+                let answer = style.answer(&Problem::definite(ProblemKind::Refused, "odd").with_status(code));
                 assert_eq!(answer.status(), 500, "{code} in {style:?}");
                 let body = json_of(answer).await;
                 let stated = body.get("status").filter(|value| value.is_number()).or(body.get("validation_code"));

@@ -50,7 +50,7 @@ pub(crate) fn check_request(request: &HttpRequest) -> Result<(), Problem> {
         return Ok(());
     }
     let detail = format!("This replica has version {VERSION}, and its caller {version}. Both need the same version.");
-    Err(Problem::definite(503, ProblemKind::OtherVersion, detail))
+    Err(Problem::definite(ProblemKind::OtherVersion, detail))
 }
 
 /// Checks that a response with this status and [`HEADER`] comes from a replica of this version.

@@ -57,7 +57,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
 
 /// Returns a book as a catalog has it now. The cache may lack a change that was made at another frontend a moment ago.
 pub(super) async fn load(shop: &Shop, item: &str) -> Result<ItemState, Problem> {
-    let unknown = || Problem::definite(404, ProblemKind::NoSuchItem, "There is no book with this id.");
+    let unknown = || Problem::definite(ProblemKind::NoSuchItem, "There is no book with this id.");
     let item: ItemId = item.parse().map_err(|_| unknown())?;
     shop.books.browse.refill(item).await;
     Ok(shop.books.browse.book(item, &Seen::default()).await?.value.state().clone())
@@ -185,8 +185,8 @@ pub(super) fn about_book(id: &str, summary: &str, description: &str) -> Describe
         .takes([part("item", reference::<ItemId>(), "The book's `item`.", 44)])
         .answers(200, "The book.", &DeskBook::example())
         .refuses(&[
-            (404, ProblemKind::NoSuchItem, "There is no book with this id."),
-            (422, ProblemKind::Invalid, "A field has a value that is not allowed."),
+            (ProblemKind::NoSuchItem, "There is no book with this id."),
+            (ProblemKind::Invalid, "A field has a value that is not allowed."),
         ])
 }
 
@@ -208,7 +208,7 @@ fn describe_list() -> Described {
         query("cursor", false, text(), "The `next` value from the previous page.", "44"),
     ])
     .answers(200, "The books.", &DeskBooks { books: vec![DeskBook::example()], next: None })
-    .refuses(&[(422, ProblemKind::Invalid, "limit must be a whole number from 1 to 200.")])
+    .refuses(&[(ProblemKind::Invalid, "limit must be a whole number from 1 to 200.")])
 }
 
 fn describe_show() -> Described {
@@ -225,7 +225,7 @@ fn describe_add() -> Described {
     )
     .takes_body(json_body_of::<NewDeskBook>(&example, "The book."))
     .answers(200, "The book.", &AddedBook { is_new: true, book: DeskBook::example() })
-    .refuses(&[(422, ProblemKind::Invalid, "title: it must not be empty.")])
+    .refuses(&[(ProblemKind::Invalid, "title: it must not be empty.")])
 }
 
 fn describe_change() -> Described {

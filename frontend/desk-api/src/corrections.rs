@@ -184,9 +184,9 @@ fn describe<T: ToSchema>(id: &str, summary: &str, description: &str, example: &s
     changing(id, summary, &format!("{description} If the order was paid online, any refund is made automatically."))
         .takes_body(json_body_of::<T>(&example, "The correction."))
         .refuses(&[
-            (409, ProblemKind::OrderChanged, "The order has changed since you fetched it. Fetch it again."),
+            (ProblemKind::OrderChanged, "The order has changed since you fetched it. Fetch it again."),
             WRONG_MEDIA_TYPE,
-            (422, ProblemKind::Invalid, "This order has no such line."),
+            (ProblemKind::Invalid, "This order has no such line."),
         ])
 }
 

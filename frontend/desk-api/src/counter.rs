@@ -85,7 +85,7 @@ fn several_offers<'a>(field: &str, candidates: impl Iterator<Item = &'a ItemStat
     };
     let candidates = candidates.map(describe).collect::<Vec<_>>().join(", ");
     let detail = format!("{field}: several books have this ISBN. Choose one by its sku: {candidates}.");
-    Problem::definite(409, ProblemKind::SeveralOffers, detail).at(field)
+    Problem::definite(ProblemKind::SeveralOffers, detail).at(field)
 }
 
 /// Returns the book with this ISBN, item number or id. `path` leads to these fields in the request.
@@ -127,7 +127,7 @@ pub(super) async fn find_book(
     };
     found.ok_or_else(|| {
         let detail = format!("{path}{field}: the shop has no such book. Add it at the desk first.");
-        Problem::definite(404, ProblemKind::NoSuchItem, detail).at(&format!("{path}{field}"))
+        Problem::definite(ProblemKind::NoSuchItem, detail).at(&format!("{path}{field}"))
     })
 }
 
@@ -253,11 +253,11 @@ mod tests {
 
     #[test]
     fn a_delivery_that_is_booked_in_part_says_so() {
-        let down = (ItemId(7), Problem::definite(503, ProblemKind::HomeUnavailable, "Its catalog is down."));
+        let down = (ItemId(7), Problem::definite(ProblemKind::HomeUnavailable, "Its catalog is down."));
         let detail = "2 of 3 titles were added to the stock. Item 7: Its catalog is down. Repeat the request with the \
             same key.";
         let failures = [down];
-        assert_eq!(incomplete(&failures, 3), Some(Problem::uncertain(503, ProblemKind::HomeUnavailable, detail)));
+        assert_eq!(incomplete(&failures, 3), Some(Problem::uncertain(ProblemKind::HomeUnavailable, detail)));
         assert!(incomplete(&failures, 1).is_some_and(|problem| problem.definite));
         assert_eq!(incomplete(&[], 3), None);
     }

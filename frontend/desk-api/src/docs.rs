@@ -25,15 +25,16 @@ use web::openapi::{
 };
 
 pub(super) const ISBN: &str = "9780306406157";
+const NO_FONT: &str = "The shop's server has no font for one of the characters in this document.";
 const INVOICE: &str = "A3F9C1-2027-000123";
 const CREATED_MS: u64 = 1_799_053_200_000;
 
-pub(super) const NO_ORDER: ErrorRow = (404, ProblemKind::NoSuchOrder, "There is no order with this number.");
+pub(super) const NO_ORDER: ErrorRow = (ProblemKind::NoSuchOrder, "There is no order with this number.");
 const NO_BOOK: ErrorRow =
-    (404, ProblemKind::NoSuchItem, "lines[0].isbn: the shop has no such book. Add it at the desk first.");
+    (ProblemKind::NoSuchItem, "lines[0].isbn: the shop has no such book. Add it at the desk first.");
 pub(super) const WRONG_MEDIA_TYPE: ErrorRow =
-    (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
-const WRONG_LIMIT: ErrorRow = (422, ProblemKind::Invalid, "limit must be a whole number from 1 to 200.");
+    (ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
+const WRONG_LIMIT: ErrorRow = (ProblemKind::Invalid, "limit must be a whole number from 1 to 200.");
 
 pub(super) fn example_order() -> DeskOrder {
     let number = OrderNumber(196);
@@ -127,9 +128,9 @@ fn optional(mut body: RequestBody) -> RequestBody {
 /// Starts the description of an operation that every token may use.
 fn reading(id: &str, summary: &str, description: &str) -> Described {
     Described::new(DESK, id, summary, description).needs_token().refuses(&[
-        (401, ProblemKind::MissingToken, NO_TOKEN),
-        (403, ProblemKind::NotEncrypted, "In a shop on several machines, this works only on one of its machines."),
-        (503, ProblemKind::OrdersUnavailable, "Orders can't be shown at the moment; try again in a moment."),
+        (ProblemKind::MissingToken, NO_TOKEN),
+        (ProblemKind::NotEncrypted, "In a shop on several machines, this works only on one of its machines."),
+        (ProblemKind::OrdersUnavailable, "Orders can't be shown at the moment; try again in a moment."),
     ])
 }
 
@@ -137,16 +138,16 @@ fn reading(id: &str, summary: &str, description: &str) -> Described {
 fn writing(id: &str, summary: &str, description: &str) -> Described {
     reading(id, summary, description)
         .refuses(&[
-            (400, ProblemKind::BrokenJson, "The body is not JSON."),
-            (403, ProblemKind::WrongRole, ONLY_READS),
-            (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+            (ProblemKind::BrokenJson, "The body is not JSON."),
+            (ProblemKind::WrongRole, ONLY_READS),
+            (ProblemKind::TooLarge, "The body is larger than this route allows."),
         ])
-        .refuses_as(Problem::uncertain(503, ProblemKind::NoAnswer, "No response was received. Send it again."))
+        .refuses_as(Problem::uncertain(ProblemKind::NoAnswer, "No response was received. Send it again."))
 }
 
 /// Starts the description of an operation for tokens with the role Manager.
 pub(super) fn managing(id: &str, summary: &str, description: &str) -> Described {
-    writing(id, summary, description).refuses(&[(403, ProblemKind::WrongRole, NO_MANAGER), WRONG_MEDIA_TYPE])
+    writing(id, summary, description).refuses(&[(ProblemKind::WrongRole, NO_MANAGER), WRONG_MEDIA_TYPE])
 }
 
 /// Starts the description of a change of one order.
@@ -192,7 +193,7 @@ pub(super) fn orders() -> Described {
         query("cursor", false, text(), "The `next` value from the previous page.", "1799053200000-196"),
     ])
     .answers(200, "The orders.", &DeskOrders { orders: vec![example_order()], total: 1, next: None })
-    .refuses(&[(404, ProblemKind::NoSuchItem, "isbn: the shop has no such book."), WRONG_LIMIT])
+    .refuses(&[(ProblemKind::NoSuchItem, "isbn: the shop has no such book."), WRONG_LIMIT])
 }
 
 pub(super) fn changes() -> Described {
@@ -228,10 +229,8 @@ pub(super) fn document() -> Described {
     )
     .takes([number(), part("document", text(), "The number of the document.", INVOICE)])
     .answers_text("application/pdf", "The file.", "%PDF-…")
-    .refuses(&[
-        (404, ProblemKind::NoSuchDocument, "This order has no document with this number."),
-        (409, ProblemKind::Unreadable, "The shop's server has no font for one of the characters in this document."),
-    ])
+    .refuses(&[(ProblemKind::NoSuchDocument, "This order has no document with this number.")])
+    .refuses_as(Problem::definite(ProblemKind::Unreadable, NO_FONT).with_status(409))
 }
 
 pub(super) fn pack() -> Described {
@@ -245,8 +244,8 @@ pub(super) fn pack() -> Described {
     )
     .takes_body(optional(json_body_of::<Packing>(&json!({"copies": 2}), "What the parcel contains.")))
     .refuses(&[
-        (409, ProblemKind::OrderChanged, "The order has changed since you fetched it. Fetch it again."),
-        (422, ProblemKind::Invalid, "copies: invalid type."),
+        (ProblemKind::OrderChanged, "The order has changed since you fetched it. Fetch it again."),
+        (ProblemKind::Invalid, "copies: invalid type."),
     ])
 }
 
@@ -260,8 +259,8 @@ pub(super) fn ship() -> Described {
     )
     .takes_body(optional(json_body_of::<Shipment>(&example, "The parcel's tracking details.")))
     .refuses(&[
-        (409, ProblemKind::StepNotAllowed, "This order is not packed yet. Pack it first."),
-        (422, ProblemKind::Invalid, "Send a tracking number or link with the carrier."),
+        (ProblemKind::StepNotAllowed, "This order is not packed yet. Pack it first."),
+        (ProblemKind::Invalid, "Send a tracking number or link with the carrier."),
     ])
 }
 
@@ -272,7 +271,7 @@ pub(super) fn cancel() -> Described {
         "The copies go back on sale, a credit note is issued for any invoice, and the customer is emailed. An online \
          payment is refunded to the card automatically. This can't be undone.",
     )
-    .refuses(&[(409, ProblemKind::StepNotAllowed, "This order has left the shop. Record a return instead.")])
+    .refuses(&[(ProblemKind::StepNotAllowed, "This order has left the shop. Record a return instead.")])
 }
 
 pub(super) fn pay() -> Described {
@@ -290,9 +289,9 @@ pub(super) fn pay() -> Described {
     .takes([key])
     .takes_body(json_body_of::<NewPayment>(&example, "The payment."))
     .refuses(&[
-        (409, ProblemKind::OrderChanged, "before must now be 1. Fetch the order again. Nothing was recorded."),
+        (ProblemKind::OrderChanged, "before must now be 1. Fetch the order again. Nothing was recorded."),
         WRONG_MEDIA_TYPE,
-        (422, ProblemKind::Invalid, "amount_cents must be from 1 to 1000000000."),
+        (ProblemKind::Invalid, "amount_cents must be from 1 to 1000000000."),
     ])
 }
 
@@ -332,7 +331,7 @@ pub(super) fn hand_over() -> Described {
     .refuses(&[
         NO_BOOK,
         WRONG_MEDIA_TYPE,
-        (422, ProblemKind::OtherBasket, "This key belongs to an order for different books."),
+        (ProblemKind::OtherBasket, "This key belongs to an order for different books."),
     ])
     .refuses_as(not_enough(&[short(44, Some(1))]))
 }
@@ -348,11 +347,11 @@ pub(super) fn receive() -> Described {
     .takes([required_key("The supplier and the number of the delivery note.", "wholesaler-4711")])
     .takes_body(lines("The books."))
     .answers(200, "All the books were added to the stock.", &ReceivedBooks { books: vec![book] })
-    .refuses(&[(409, ProblemKind::SeveralOffers, "lines[0].isbn: several books have this ISBN.")])
+    .refuses(&[(ProblemKind::SeveralOffers, "lines[0].isbn: several books have this ISBN.")])
     .refuses(&[
         NO_BOOK,
         WRONG_MEDIA_TYPE,
-        (422, ProblemKind::KeyReused, "This key was used for a different number of copies."),
+        (ProblemKind::KeyReused, "This key was used for a different number of copies."),
     ])
 }
 

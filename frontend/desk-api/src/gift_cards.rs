@@ -124,7 +124,7 @@ pub(crate) struct GiftCardBlock {
 }
 
 fn no_card() -> Problem {
-    Problem::definite(404, ProblemKind::NoSuchGiftCard, NO_CARD)
+    Problem::definite(ProblemKind::NoSuchGiftCard, NO_CARD)
 }
 
 async fn load(shop: &Shop, id: &str) -> Result<CardHistory, Problem> {
@@ -152,7 +152,7 @@ async fn body(shop: &Shop, id: BalanceId) -> Result<DeskGiftCard, Problem> {
 
 /// Like [`body`], after a change that has been made.
 async fn changed(shop: &Shop, id: BalanceId) -> Result<DeskGiftCard, Problem> {
-    body(shop, id).await.map_err(|problem| Problem::uncertain(503, ProblemKind::NoAnswer, problem.detail))
+    body(shop, id).await.map_err(|problem| Problem::uncertain(ProblemKind::NoAnswer, problem.detail))
 }
 
 fn cents(shop: &Shop, field: &'static str, cents: u32) -> Result<u64, Problem> {
@@ -206,7 +206,7 @@ fn payment_problem(error: CounterError) -> Problem {
         // The money is taken, and another attempt with this key may have been accepted.
         CounterError::Refused(BalanceRefusal::Overdrawn) => {
             let detail = "This gift card is overdrawn. At the desk, refund its payments that weren't accepted. Then send this request again.";
-            Problem::uncertain(503, ProblemKind::BalancesUnavailable, detail)
+            Problem::uncertain(ProblemKind::BalancesUnavailable, detail)
         }
         error => error.into(),
     }
@@ -250,10 +250,10 @@ fn example() -> DeskGiftCard {
 /// Adds the response, and the refusals that all these operations share.
 fn with_answer(described: Described, card: &DeskGiftCard) -> Described {
     described.answers(200, "The card.", card).refuses(&[
-        (404, ProblemKind::NoSuchGiftCard, NO_CARD),
+        (ProblemKind::NoSuchGiftCard, NO_CARD),
         WRONG_MEDIA_TYPE,
-        (422, ProblemKind::Invalid, "An amount is out of range."),
-        (503, ProblemKind::BalancesUnavailable, "gift cards need all catalogs, but catalogB is not responding"),
+        (ProblemKind::Invalid, "An amount is out of range."),
+        (ProblemKind::BalancesUnavailable, "gift cards need all catalogs, but catalogB is not responding"),
     ])
 }
 
@@ -267,7 +267,7 @@ fn describe_issue() -> Described {
     let described = managing("deskIssueGiftCard", "Issue a gift card", description)
         .takes([required_key("The number of the receipt, and of the card on it.", "receipt-815-1")])
         .takes_body(json_body_of::<NewGiftCard>(&json!({"amount_cents": 2500, "origin": "sold"}), "The card."))
-        .refuses(&[(409, ProblemKind::GiftCardRefused, "A gift card with this code exists already.")]);
+        .refuses(&[(ProblemKind::GiftCardRefused, "A gift card with this code exists already.")]);
     with_answer(described, &DeskGiftCard { code: Some(EXAMPLE_CODE.into()), ..example() })
 }
 
@@ -285,7 +285,7 @@ fn describe_spend() -> Described {
     describe_change("deskSpendGiftCard", "Take a payment from a gift card", description, &card)
         .takes([required_key("The number of the receipt.", "receipt-816")])
         .takes_body(json_body_of::<GiftCardPayment>(&json!({"amount_cents": 875}), "The payment."))
-        .refuses(&[(409, ProblemKind::GiftCardRefused, "This gift card has only 500 cents left.")])
+        .refuses(&[(ProblemKind::GiftCardRefused, "This gift card has only 500 cents left.")])
 }
 
 fn describe_refund() -> Described {
@@ -293,11 +293,7 @@ fn describe_refund() -> Described {
     let body = json!({"payment": EXAMPLE_ID, "total_cents": 875});
     describe_change("deskRefundGiftCard", "Put a payment back on a gift card", description, &example())
         .takes_body(json_body_of::<GiftCardRefund>(&body, "The refund."))
-        .refuses(&[(
-            409,
-            ProblemKind::GiftCardRefused,
-            "This card has no such payment at the counter, or it was smaller.",
-        )])
+        .refuses(&[(ProblemKind::GiftCardRefused, "This card has no such payment at the counter, or it was smaller.")])
 }
 
 fn describe_block() -> Described {

@@ -22,7 +22,7 @@ use web::bearer::{ReaderToken, SellerToken};
 use web::headers::NOT_KEPT;
 
 pub(super) async fn load(shop: &Shop, number: &str) -> Result<Order, Problem> {
-    let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "There is no order with this number.");
+    let unknown = || Problem::definite(ProblemKind::NoSuchOrder, "There is no order with this number.");
     shop.order_reader.by_number(number.parse().map_err(|_| unknown())?).await.map_err(|error| match error {
         OrderLookupError::Unknown => unknown(),
         OrderLookupError::Unreachable => error.into(),
@@ -46,7 +46,7 @@ pub(super) async fn changed(shop: &Shop, result: Result<Order, Problem>) -> ApiR
 }
 
 pub(super) fn not_allowed(detail: &str) -> Problem {
-    Problem::definite(409, ProblemKind::StepNotAllowed, detail)
+    Problem::definite(ProblemKind::StepNotAllowed, detail)
 }
 
 /// Takes a step, unless the order is past it or can't take it.
@@ -95,7 +95,7 @@ pub(super) async fn document(ReaderToken(shop): ReaderToken, path: Path<(String,
     let file = text.to_pdf().await.map_err(|_| {
         let detail = "The shop's server has no font for one of the characters in this document. Print it from the \
             desk instead.";
-        Problem::definite(409, ProblemKind::Unreadable, detail)
+        Problem::definite(ProblemKind::Unreadable, detail).with_status(409)
     })?;
     Ok(HttpResponse::Ok()
         .content_type("application/pdf")
@@ -188,7 +188,7 @@ fn check_new_booking(order: &Order, booking: Booking, allow_excess: bool) -> Res
     let recorded = order.bookings().len();
     if booking.before != recorded {
         let detail = format!("before must now be {recorded}. Fetch the order again. Nothing was recorded.");
-        return Err(Problem::definite(409, ProblemKind::OrderChanged, detail).at("before"));
+        return Err(Problem::definite(ProblemKind::OrderChanged, detail).at("before"));
     }
     let held_cents = order.paid_cents().saturating_sub(order.refunded_cents());
     if booking.direction == Direction::Refund && booking.cents > held_cents {

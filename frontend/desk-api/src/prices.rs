@@ -79,7 +79,7 @@ async fn set_price(ManagerToken(shop, by): ManagerToken, item: Path<String>, Jso
     let price = price(&shop, "price_cents", body.price_cents)?;
     let book = load(&shop, &item).await?;
     if book.cost.value.differs_tenfold(price) && !body.allow_jump {
-        return Err(Problem::definite(409, ProblemKind::PriceJump, TENFOLD).at("price_cents").into());
+        return Err(Problem::definite(ProblemKind::PriceJump, TENFOLD).at("price_cents").into());
     }
     respond_with(&shop, shop.stock.inventory.set_price(book.id, price, &by).await?).await
 }
@@ -141,7 +141,7 @@ async fn save_promotion(shop: &Shop, book: ItemState, promotion: Option<Promotio
 fn describe_price() -> Described {
     about_book("deskSetPrice", "Set a book's regular price", "Orders that have been placed keep their prices.")
         .takes_body(json_body_of::<NewPrice>(&json!({"price_cents": 875}), "The price."))
-        .refuses(&[(409, ProblemKind::PriceJump, TENFOLD)])
+        .refuses(&[(ProblemKind::PriceJump, TENFOLD)])
 }
 
 fn describe_promotion() -> Described {
@@ -152,7 +152,7 @@ fn describe_promotion() -> Described {
          and a price that is too low is rejected.",
     )
     .takes_body(json_body_of::<NewPromotion>(&json!({"percent": 20, "last_day": "2099-01-31"}), "The sale."))
-    .refuses(&[(409, ProblemKind::StepNotAllowed, "The sale price must be below the regular price.")])
+    .refuses(&[(ProblemKind::StepNotAllowed, "The sale price must be below the regular price.")])
 }
 
 fn describe_end() -> Described {

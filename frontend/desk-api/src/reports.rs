@@ -33,7 +33,7 @@ fn describe() -> Described {
     ])
     .answers_file(&["application/octet-stream", "text/csv", "application/zip"], "The file.", "day,vat_percent,net,…")
     .refuses(&[
-        (404, ProblemKind::NoSuchReport, "There is no such report."),
-        (422, ProblemKind::Invalid, "The last day is before the first."),
+        (ProblemKind::NoSuchReport, "There is no such report."),
+        (ProblemKind::Invalid, "The last day is before the first."),
     ])
 }

@@ -70,7 +70,7 @@ async fn take_back(
     let (returned, most) = (order.returned_units(item), returnable(&order, item));
     if body.before != returned {
         let detail = format!("before must now be {returned}. Fetch the order again. Nothing was recorded.");
-        return Err(Problem::definite(409, ProblemKind::OrderChanged, detail).at("before").into());
+        return Err(Problem::definite(ProblemKind::OrderChanged, detail).at("before").into());
     }
     if body.quantity > most {
         let detail = format!(
@@ -95,8 +95,8 @@ async fn refund(
 fn describe(id: &str, summary: &str, description: &str) -> Described {
     managing(id, summary, description).takes([number()]).answers(200, "The order.", &example_order()).refuses(&[
         NO_ORDER,
-        (409, ProblemKind::OrderChanged, "before must now be 1. Fetch the order again. Nothing was recorded."),
-        (422, ProblemKind::Invalid, "A number is out of range."),
+        (ProblemKind::OrderChanged, "before must now be 1. Fetch the order again. Nothing was recorded."),
+        (ProblemKind::Invalid, "A number is out of range."),
     ])
 }
 

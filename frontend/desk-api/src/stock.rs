@@ -83,9 +83,7 @@ async fn count(
     let count = BookCount::new(counted.into(), expected.map(u64::from));
     match shop.stock.inventory.count_shelf(book.id, count, key(&request, &by)?, false, &by).await? {
         CountOutcome::Booked(_) | CountOutcome::Repeated => respond_with(&shop, book).await,
-        CountOutcome::Outdated => {
-            Err(Problem::definite(409, ProblemKind::CountOutdated, OUTDATED).at("expected").into())
-        }
+        CountOutcome::Outdated => Err(Problem::definite(ProblemKind::CountOutdated, OUTDATED).at("expected").into()),
         CountOutcome::Failed(problem) => Err((*problem).into()),
     }
 }
@@ -98,7 +96,7 @@ fn describe_correction() -> Described {
     )
     .takes([required_key("Identifies this correction among those of the book.", "damaged-2027-01-04")])
     .takes_body(json_body_of::<StockCorrection>(&json!({"copies": -1}), "The difference."))
-    .refuses(&[(409, ProblemKind::NotEnough, "The book has too few available copies.")])
+    .refuses(&[(ProblemKind::NotEnough, "The book has too few available copies.")])
 }
 
 fn describe_count() -> Described {
@@ -110,5 +108,5 @@ fn describe_count() -> Described {
     )
     .takes([required_key("Identifies this count. One key may be used for many books.", "count-2027-01-04")])
     .takes_body(json_body_of::<StockCount>(&json!({"counted": 3}), "The count."))
-    .refuses(&[(409, ProblemKind::CountOutdated, OUTDATED)])
+    .refuses(&[(ProblemKind::CountOutdated, OUTDATED)])
 }

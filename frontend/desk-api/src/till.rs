@@ -180,11 +180,9 @@ async fn import(
     body: Result<Bytes, actix_web::Error>,
 ) -> ApiResult {
     let body = body.map_err(|error| match error.as_error::<PayloadError>() {
-        Some(PayloadError::Overflow) => Problem::definite(
-            413,
-            ProblemKind::TooLarge,
-            ENGLISH.desk_appearance().large_file(MAX_FILE_BYTES / 1_000_000),
-        ),
+        Some(PayloadError::Overflow) => {
+            Problem::definite(ProblemKind::TooLarge, ENGLISH.desk_appearance().large_file(MAX_FILE_BYTES / 1_000_000))
+        }
         other => serve::input::unreadable(other),
     })?;
     let till = &shop.till;
@@ -269,5 +267,5 @@ fn describe() -> Described {
     ])
     .takes_body(file_body(EXAMPLE, "The CSV or Excel file."))
     .answers(200, "What became of the lines.", &TillImport { lines: 1, sales: 1, ..TillImport::default() })
-    .refuses(&[(400, ProblemKind::Missing, "The date 04/01/2027 can be read in two ways. Set dates to day-first or month-first."), (422, ProblemKind::Invalid, "This doesn’t look like a list of sales.")])
+    .refuses(&[(ProblemKind::Missing, "The date 04/01/2027 can be read in two ways. Set dates to day-first or month-first."), (ProblemKind::Invalid, "This doesn’t look like a list of sales.")])
 }

@@ -222,7 +222,7 @@ pub(super) async fn change(
     let unconfirmed = sent.price_question(&desk, id).await;
     let changed = match (Change::read(desk.texts, &desk.shop.currency, sent.what, &sent.value), &unconfirmed) {
         (Ok(change), None) => apply(&desk, id, change, &sent).await.map(|applied| (change, applied)),
-        (Ok(_), Some((question, _))) => Err(Problem::definite(409, ProblemKind::PriceJump, question)),
+        (Ok(_), Some((question, _))) => Err(Problem::definite(ProblemKind::PriceJump, question)),
         (Err(problem), _) => Err(problem),
     };
     match changed {
@@ -291,10 +291,10 @@ async fn describe_count(desk: &Desk, id: ItemId, name: &str, outcome: CountOutco
         }
         CountOutcome::Repeated => Ok("counted-before".into()),
         CountOutcome::Outdated => {
-            Err(Problem::definite(409, ProblemKind::CountOutdated, desk.texts.desk_books().count_outdated()))
+            Err(Problem::definite(ProblemKind::CountOutdated, desk.texts.desk_books().count_outdated()))
         }
         CountOutcome::Failed(problem) if problem.kind == ProblemKind::StepNotAllowed => {
-            Err(Problem::definite(409, problem.kind, desk.texts.desk_waiting().too_late_to_promise()))
+            Err(Problem::definite(problem.kind, desk.texts.desk_waiting().too_late_to_promise()).with_status(409))
         }
         CountOutcome::Failed(problem) => Err(*problem),
     }

@@ -24,7 +24,7 @@ impl UploadRules for CoverRules {
 
     fn unreadable(texts: Texts, error: &MultipartError) -> Problem {
         tracing::debug!(%error, "a form with a file could not be read");
-        Problem::definite(400, ProblemKind::Unreadable, texts.desk_books().unreadable_form())
+        Problem::definite(ProblemKind::Unreadable, texts.desk_books().unreadable_form()).with_status(400)
     }
 }
 

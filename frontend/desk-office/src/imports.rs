@@ -294,6 +294,6 @@ fn back(desk: &Desk, problem: Problem) -> PageRefusal {
 }
 
 fn parse_place<'a>(desk: &Desk, place: &'a (String, String)) -> Result<(&'a str, Uuid), PageRefusal> {
-    let none = || back(desk, Problem::definite(404, ProblemKind::NoSuchImport, "There is no such import."));
+    let none = || back(desk, Problem::definite(ProblemKind::NoSuchImport, "There is no such import."));
     Ok((place.0.as_str(), Uuid::try_parse(&place.1).map_err(|_| none())?))
 }

@@ -63,7 +63,7 @@ pub(super) async fn show(Seller(desk): Seller) -> PageResult {
             PaperName::Sheet => Paper::Sheet(query.first),
         };
         let file = block(move || write_pdf(texts, &labels, paper)).await;
-        match file.map_err(|error| Problem::definite(500, ProblemKind::Internal, error.to_string()))? {
+        match file.map_err(|error| Problem::definite(ProblemKind::Internal, error.to_string()))? {
             Ok(file) => {
                 return Ok(HttpResponse::Ok()
                     .content_type("application/pdf")

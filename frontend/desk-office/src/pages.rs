@@ -104,7 +104,7 @@ async fn render(desk: &Desk, status: StatusCode, notice: Option<Notice>, form: L
 }
 
 fn no_such_page() -> Problem {
-    Problem::definite(404, ProblemKind::NoSuchPage, "The shop has no such page.")
+    Problem::definite(ProblemKind::NoSuchPage, "The shop has no such page.")
 }
 
 fn parse_page_id(text: &str) -> Result<PageId, Problem> {

@@ -32,9 +32,9 @@ impl UploadRules for ImportRules {
     fn unreadable(texts: Texts, error: &MultipartError) -> Problem {
         match error {
             MultipartError::ContentTypeMissing | MultipartError::ContentTypeIncompatible => {
-                Problem::definite(415, ProblemKind::WrongMediaType, texts.desk_books().unreadable_form())
+                Problem::definite(ProblemKind::WrongMediaType, texts.desk_books().unreadable_form())
             }
-            error => Problem::definite(400, ProblemKind::BrokenForm, texts.desk_imports().incomplete_upload())
+            error => Problem::definite(ProblemKind::BrokenForm, texts.desk_imports().incomplete_upload())
                 .because(error.to_string()),
         }
     }
@@ -53,7 +53,7 @@ pub(super) async fn receive(
     let announced =
         desk.request.headers().get(CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<u64>().ok());
     if announced.is_some_and(|bytes| bytes > MAX_BYTES + MAX_FORM_OVERHEAD) {
-        return Err(Problem::definite(413, ProblemKind::TooLarge, texts.desk_imports().too_large(MAX_BYTES >> 20)));
+        return Err(Problem::definite(ProblemKind::TooLarge, texts.desk_imports().too_large(MAX_BYTES >> 20)));
     }
     for _ in 0..MAX_FIELDS {
         let Some(field) = form.next_field().await.map_err(|error| ImportRules::unreadable(texts, &error))? else {

@@ -81,7 +81,7 @@ async fn control_replica(
         ControlForm { stop: None, kill: None, start: Some(name) } => (name, &["up", "--supervise", "off"], None),
         ControlForm { .. } => return Err(Problem::invalid("stop", "Send one of stop, kill and start.").into()),
     };
-    let unknown = || Problem::definite(404, ProblemKind::NoSuchReplica, "This page controls no such replica.");
+    let unknown = || Problem::definite(ProblemKind::NoSuchReplica, "This page controls no such replica.");
     let name: ReplicaName = name.parse().map_err(|_| unknown())?;
     let fleet = fleet(&system, name.tier());
     if fleet.members().iter().all(|member| member.name != name) {
@@ -113,11 +113,7 @@ async fn control_replica(
 /// Runs a command of `bookend`, which finds the shop in the environment of this process.
 async fn run(arguments: &[&str], replica: ReplicaName) -> Result<(), Problem> {
     let failure = |reason: &str| {
-        Problem::uncertain(
-            503,
-            ProblemKind::NoAnswer,
-            format!("`bookend {} {replica}` has failed: {reason}", arguments[0]),
-        )
+        Problem::uncertain(ProblemKind::NoAnswer, format!("`bookend {} {replica}` has failed: {reason}", arguments[0]))
     };
     let mut command =
         tokio::process::Command::from(Program::own_command().map_err(|error| failure(&error.to_string()))?);
@@ -142,7 +138,7 @@ async fn switch_traffic(
         } else {
             (tokio::fs::write(&demo.pause_file, "").await, EventKind::TrafficStop)
         };
-        result.map_err(|error| Problem::definite(500, ProblemKind::Internal, error.to_string()))?;
+        result.map_err(|error| Problem::definite(ProblemKind::Internal, error.to_string()))?;
         system.events.lock().add(clock::steady_ms(), "", event);
     }
     Ok(see_other("/desk#traffic"))

@@ -106,7 +106,7 @@ async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
 fn named(desk: &Desk, text: &str) -> Result<ReplicaName, Problem> {
     let name = text.parse::<ReplicaName>().ok().filter(|name| TIERS.contains(&name.tier()));
     let none = desk.texts.desk_system().replica_names();
-    name.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchReplica, none))
+    name.ok_or_else(|| Problem::definite(ProblemKind::NoSuchReplica, none))
 }
 
 fn describe(texts: Texts, status: &ReplicaStatus, tier: &[ReplicaStatus]) -> Replica {

@@ -170,15 +170,16 @@ fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
 }
 
 pub fn needs_administrator() -> Problem {
-    Problem::definite(403, ProblemKind::WrongRole, "Only an administrator can do this.")
+    Problem::definite(ProblemKind::WrongRole, "Only an administrator can do this.")
 }
 
 pub(crate) fn wrong_token() -> Problem {
-    Problem::definite(403, ProblemKind::WrongToken, "This form does not belong to your session.")
+    Problem::definite(ProblemKind::WrongToken, "This form does not belong to your session.").with_status(403)
 }
 
 fn not_signed_in(status: u16) -> Error {
-    PageRefusal::from(Problem::definite(status, ProblemKind::NotSignedIn, "Sign in at the desk first.")).into()
+    PageRefusal::from(Problem::definite(ProblemKind::NotSignedIn, "Sign in at the desk first.").with_status(status))
+        .into()
 }
 
 /// Returns the desk, if there is a session. Fails if the session lacks the role.

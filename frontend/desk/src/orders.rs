@@ -69,7 +69,7 @@ fn href(order: &Order) -> String {
 }
 
 fn parsed(number: &str) -> Result<OrderNumber, Problem> {
-    number.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchOrder, "There is no order with this number."))
+    number.parse().map_err(|_| Problem::definite(ProblemKind::NoSuchOrder, "There is no order with this number."))
 }
 
 /// Returns `A1, B2`; `None` without an order.

@@ -68,7 +68,6 @@ impl From<ListError> for Problem {
     fn from(error: ListError) -> Self {
         match error {
             ListError::Unknown => Self::definite(
-                404,
                 ProblemKind::NoSuchList,
                 "There is no such list. It may have been deleted, or its replicas may not be responding.",
             ),

@@ -31,7 +31,7 @@ impl CoverFetcher {
             Err(error) => {
                 self.catalogs.cancel_import(catalog, import).await?;
                 let detail = format!("The program that fetches covers can't be started: {error}.");
-                return Err(Problem::definite(500, ProblemKind::Internal, detail));
+                return Err(Problem::definite(ProblemKind::Internal, detail));
             }
         };
         let (catalogs, catalog) = (Arc::clone(&self.catalogs), catalog.to_owned());

@@ -194,7 +194,7 @@ impl Mark {
         all.find(|mark| mark.name() == name)
     }
 
-    const fn name(self) -> &'static str {
+    fn name(self) -> &'static str {
         match self {
             Self::Hidden => "hidden",
             Self::BackedUp => "backed-up",

@@ -109,7 +109,7 @@ impl ShopSettings {
             "Preorders and special orders are paid at once: nothing was bought. Pay with {}.",
             names.join(" or ")
         );
-        Err(Problem::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
+        Err(Problem::definite(ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
     }
 
     fn prepay_by_ms(&self, payment: Payment) -> Option<u64> {
@@ -149,7 +149,7 @@ impl From<RecipientError> for Problem {
             "The shop does not offer the payment method “{}” for a {handover}: nothing was bought. GET /api/v1/shop lists the payment methods.",
             payment_method::form_value(payment)
         );
-        Self::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment")
+        Self::definite(ProblemKind::PaymentNotOffered, detail).at("customer.payment")
     }
 }
 

@@ -42,8 +42,8 @@ impl From<CardError> for Problem {
         let detail = format!("{error}: nothing was bought.");
         match error {
             CardError::TooManyGuesses(limited) => limited.into(),
-            CardError::Unavailable => Self::definite(503, ProblemKind::BalancesUnavailable, detail),
-            CardError::Refused(_) => Self::definite(409, ProblemKind::GiftCardRefused, detail).at("gift_cards"),
+            CardError::Unavailable => Self::definite(ProblemKind::BalancesUnavailable, detail),
+            CardError::Refused(_) => Self::definite(ProblemKind::GiftCardRefused, detail).at("gift_cards"),
         }
     }
 }
@@ -138,7 +138,7 @@ impl GiftCards {
         &self,
         request: &BalanceRequest,
     ) -> Result<Result<ConfirmedChange, BalanceRefusal>, Problem> {
-        let empty = || Problem::uncertain(503, ProblemKind::BalancesUnavailable, "a catalog's response is empty");
+        let empty = || Problem::uncertain(ProblemKind::BalancesUnavailable, "a catalog's response is empty");
         self.change_all(request).await?.pop().ok_or_else(empty)
     }
 
@@ -150,7 +150,7 @@ impl GiftCards {
         if self.is_frozen() && request.changes.iter().any(spends) {
             let detail =
                 "Gift cards are frozen since the shop was restored. An administrator has to read the notice on Today.";
-            return Err(Problem::definite(503, ProblemKind::BalancesUnavailable, detail));
+            return Err(Problem::definite(ProblemKind::BalancesUnavailable, detail));
         }
         let answers = self.catalogs.change_balances(request).await?;
         // Also after a later change, in case the settings could not be saved when the first card was issued.

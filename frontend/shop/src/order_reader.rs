@@ -41,7 +41,6 @@ impl From<LinkError> for Problem {
         match error {
             LinkError::Lookup(error) => error.into(),
             LinkError::Replaced(_) => Self::definite(
-                410,
                 ProblemKind::LinkReplaced,
                 "This link has been replaced. Use the one in the latest email.",
             ),

@@ -47,14 +47,13 @@ impl From<StoreError> for Problem {
     fn from(error: StoreError) -> Self {
         match error {
             StoreError::Objects(ObjectsError::None) => Self::definite(
-                404,
                 ProblemKind::NoCarts,
                 "Settings and staff are stored by cart replicas. Add some to env.cfg.",
             ),
             StoreError::Objects(error) => error.into(),
             StoreError::NoQuorum => ObjectsError::Uncertain.into(),
             StoreError::TooLarge(limit) => {
-                Self::definite(413, ProblemKind::TooLarge, "This list of the shop is full.").because(limit)
+                Self::definite(ProblemKind::TooLarge, "This list of the shop is full.").because(limit)
             }
         }
     }

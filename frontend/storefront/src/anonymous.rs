@@ -20,8 +20,8 @@ pub(crate) async fn check_anonymous_purchase(shop: &Shop, request: &HttpRequest)
         return Ok(());
     }
     if bearer(request).is_none() {
-        is_open.map_err(|_| Problem::definite(503, ProblemKind::NotNow, UNKNOWN))?;
-        return Err(Problem::definite(401, ProblemKind::MissingToken, CLOSED));
+        is_open.map_err(|_| Problem::definite(ProblemKind::NotNow, UNKNOWN))?;
+        return Err(Problem::definite(ProblemKind::MissingToken, CLOSED));
     }
     seller(request).await.map(drop)
 }

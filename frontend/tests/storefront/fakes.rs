@@ -232,7 +232,7 @@ impl Replica {
             ReplicaBehaviour::DiesMidway => panic!("told to die midway"),
             ReplicaBehaviour::Silent => std::future::pending().await,
             ReplicaBehaviour::Refuses => {
-                HttpResponse::ServiceUnavailable().json(Problem::definite(503, ProblemKind::NotNow, "told to refuse"))
+                HttpResponse::ServiceUnavailable().json(Problem::definite(ProblemKind::NotNow, "told to refuse"))
             }
         }
     }
@@ -395,12 +395,12 @@ async fn of_buyer(replica: Data<Replica>, _: Insider, query: Json<OrdersOf>) -> 
 async fn customer(replica: Data<Replica>, _: Insider, id: Path<String>) -> HttpResponse {
     match replica.world.customers.lock().get(&*id) {
         Some(sealed) => HttpResponse::Ok().body(sealed.clone()),
-        None => HttpResponse::NotFound().json(Problem::definite(404, ProblemKind::NoSuchCustomer, "no such customer")),
+        None => HttpResponse::NotFound().json(Problem::definite(ProblemKind::NoSuchCustomer, "no such customer")),
     }
 }
 
 async fn find_order(replica: Data<Replica>, _: Insider, id: Path<String>) -> Result<HttpResponse, Refusal> {
-    let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "no such order");
+    let unknown = || Problem::definite(ProblemKind::NoSuchOrder, "no such order");
     let is_named = |receipt: &&Receipt| [receipt.order.id.to_string(), receipt.order.number.to_string()].contains(&id);
     let found = replica.world.orders.lock().values().find(is_named).cloned().ok_or_else(unknown)?;
     Ok(replica.answer(json(&found)).await)

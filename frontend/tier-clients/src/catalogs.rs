@@ -57,7 +57,7 @@ impl From<CatalogsError> for Problem {
     fn from(CatalogsError(error): CatalogsError) -> Self {
         // The failure of each replica is for the log, not for customers.
         let detail = "The catalog is temporarily unavailable. Try again in a moment.";
-        Self::definite(503, ProblemKind::CatalogUnavailable, detail).because(error)
+        Self::definite(ProblemKind::CatalogUnavailable, detail).because(error)
     }
 }
 

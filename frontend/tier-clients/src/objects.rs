@@ -60,17 +60,15 @@ pub enum ObjectsError {
 impl From<ObjectsError> for Problem {
     fn from(error: ObjectsError) -> Self {
         match error {
-            ObjectsError::None => Self::definite(404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
+            ObjectsError::None => Self::definite(ProblemKind::NoCarts, "This shop has no carts and no lists."),
             ObjectsError::Unreachable => Self::definite(
-                503,
                 ProblemKind::CartReplicasUnavailable,
                 "Carts and lists are temporarily unavailable. Nothing was changed. Try again in a moment.",
             ),
             ObjectsError::Full => {
-                Self::definite(507, ProblemKind::DiskFull, "The disk is full: nothing was changed. Try again later.")
+                Self::definite(ProblemKind::DiskFull, "The disk is full: nothing was changed. Try again later.")
             }
             ObjectsError::Uncertain => Self::uncertain(
-                503,
                 ProblemKind::NoAnswer,
                 "No response was received, but the change may have been made. Check before you try again.",
             ),

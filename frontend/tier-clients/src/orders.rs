@@ -75,12 +75,10 @@ impl From<OrderLookupError> for Problem {
     fn from(error: OrderLookupError) -> Self {
         match error {
             OrderLookupError::Unknown => Self::definite(
-                404,
                 ProblemKind::NoSuchOrder,
                 "There is no order at this link. If you have just ordered, try again in a few seconds.",
             ),
             OrderLookupError::Unreachable => Self::definite(
-                503,
                 ProblemKind::OrdersUnavailable,
                 "Orders can't be shown at the moment. Yours is safe; try again in a moment.",
             ),

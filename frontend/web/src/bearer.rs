@@ -57,16 +57,14 @@ extractor!(ManagerToken, manager, Self);
 pub async fn seller(request: &HttpRequest) -> Result<OperatorName, Problem> {
     match authenticate(request).await? {
         (author, TokenRole::Seller | TokenRole::Accountant | TokenRole::Manager) => Ok(author),
-        (_, TokenRole::Reader) => Err(Problem::definite(403, ProblemKind::WrongRole, ONLY_READS)),
+        (_, TokenRole::Reader) => Err(Problem::definite(ProblemKind::WrongRole, ONLY_READS)),
     }
 }
 
 async fn accountant(request: &HttpRequest) -> Result<OperatorName, Problem> {
     match authenticate(request).await? {
         (author, TokenRole::Accountant | TokenRole::Manager) => Ok(author),
-        (_, TokenRole::Reader | TokenRole::Seller) => {
-            Err(Problem::definite(403, ProblemKind::WrongRole, NO_CORRECTIONS))
-        }
+        (_, TokenRole::Reader | TokenRole::Seller) => Err(Problem::definite(ProblemKind::WrongRole, NO_CORRECTIONS)),
     }
 }
 
@@ -75,14 +73,14 @@ pub async fn manager(request: &HttpRequest) -> Result<OperatorName, Problem> {
     match authenticate(request).await? {
         (author, TokenRole::Manager) => Ok(author),
         (_, TokenRole::Reader | TokenRole::Seller | TokenRole::Accountant) => {
-            Err(Problem::definite(403, ProblemKind::WrongRole, NO_MANAGER))
+            Err(Problem::definite(ProblemKind::WrongRole, NO_MANAGER))
         }
     }
 }
 
 async fn authenticate(request: &HttpRequest) -> Result<(OperatorName, TokenRole), Problem> {
-    let wrong_token = || Problem::definite(401, ProblemKind::WrongToken, WRONG_TOKEN);
-    let secret = bearer(request).ok_or_else(|| Problem::definite(401, ProblemKind::MissingToken, NO_TOKEN))?;
+    let wrong_token = || Problem::definite(ProblemKind::WrongToken, WRONG_TOKEN);
+    let secret = bearer(request).ok_or_else(|| Problem::definite(ProblemKind::MissingToken, NO_TOKEN))?;
     if secret.starts_with(tokens::PREFIX) {
         let shop = request.app_data::<Data<Shop>>().ok_or_else(wrong_token)?;
         let token = tokens::find(shop, secret).await?.ok_or_else(wrong_token)?;

@@ -73,7 +73,7 @@ impl File {
 }
 
 pub(crate) async fn file(shop: Data<Shop>, name: Path<String>) -> Result<HttpResponse, PageRefusal> {
-    let none = || Problem::definite(404, ProblemKind::NoSuchPage, "The shop has no such file.");
+    let none = || Problem::definite(ProblemKind::NoSuchPage, "The shop has no such file.");
     let (media, body) = match File::from_name(&name).ok_or_else(none)? {
         File::Logo(hash, rendition) => {
             ("image/png", shop.settings.logos.png(hash, rendition).await.map_err(Problem::from)?.ok_or_else(none)?)

@@ -73,7 +73,7 @@ pub fn no_place() -> HttpResponse {
     let message = "Too many pages are receiving live updates.";
     let mut answer = HttpResponse::ServiceUnavailable();
     let answer = answer.insert_header(NOT_KEPT).insert_header((RETRY_AFTER, 10)).body(message);
-    reply::explain(answer, &Problem::definite(503, ProblemKind::TooManyWatchers, message))
+    reply::explain(answer, &Problem::definite(ProblemKind::TooManyWatchers, message))
 }
 
 /// Returns an event with any number of lines.

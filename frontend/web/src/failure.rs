@@ -352,7 +352,7 @@ fn undescribed(answer: &HttpResponse) -> Problem {
         status if status.is_server_error() => ProblemKind::Internal,
         _ => ProblemKind::Refused,
     };
-    let problem = Problem::definite(answer.status().as_u16(), kind, "");
+    let problem = Problem::definite(kind, "").with_status(answer.status().as_u16());
     match answer.error().filter(|_| answer.status().is_server_error()) {
         Some(error) => problem.because(error.to_string()),
         None => problem,

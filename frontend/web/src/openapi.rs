@@ -176,8 +176,8 @@ pub fn part(name: &str, schema: impl Into<RefOr<Schema>>, description: &str, exa
     parameter(name, ParameterIn::Path, schema, description, example).required(Required::True).build()
 }
 
-/// An error response of an operation: its status, kind and detail.
-pub type ErrorRow = (u16, ProblemKind, &'static str);
+/// An error response of an operation: its kind and detail.
+pub type ErrorRow = (ProblemKind, &'static str);
 
 /// Builder for the description of an operation.
 #[must_use]
@@ -237,9 +237,9 @@ impl Described {
 
     /// Adds error responses with problems.
     pub fn refuses(self, refusals: &[ErrorRow]) -> Self {
-        refusals.iter().fold(self, |all, (status, kind, description)| {
-            all.refuses_as(Problem::definite(*status, kind.clone(), *description))
-        })
+        refusals
+            .iter()
+            .fold(self, |all, (kind, description)| all.refuses_as(Problem::definite(kind.clone(), *description)))
     }
 
     /// Adds an error response with this problem.

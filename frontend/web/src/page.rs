@@ -261,7 +261,7 @@ pub fn see_other(to: &str) -> HttpResponse {
 /// # Errors
 /// 404 if it is none.
 pub fn parse_book_id(text: &str) -> Result<ItemId, Problem> {
-    text.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchItem, "There is no book at this address."))
+    text.parse().map_err(|_| Problem::definite(ProblemKind::NoSuchItem, "There is no book at this address."))
 }
 
 /// Returns the HTTP status for a page that shows this problem.

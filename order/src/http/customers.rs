@@ -24,13 +24,13 @@ pub(super) async fn keep(
 
 /// Fetches the data that orders name and this replica lacks, before a peer that has them is stopped.
 pub(super) async fn fetch(_: Insider, app: Data<AppState>) -> Result<Json<()>, Refusal> {
-    let unavailable = |detail: String| Problem::definite(503, ProblemKind::PeerUnavailable, detail);
+    let unavailable = |detail: String| Problem::definite(ProblemKind::PeerUnavailable, detail);
     missing_customers::fetch(&app.coordinator).await.map_err(unavailable)?;
     Ok(Json(()))
 }
 
 pub(super) async fn show(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<HttpResponse, Refusal> {
-    let none = || Problem::definite(404, ProblemKind::NoSuchCustomer, "this replica has no data with this id");
+    let none = || Problem::definite(ProblemKind::NoSuchCustomer, "this replica has no data with this id");
     let sealed = app.coordinator.store.customer(parse(&id)?).await?.ok_or_else(none)?;
     Ok(HttpResponse::Ok().content_type(ContentType::octet_stream()).body(sealed))
 }

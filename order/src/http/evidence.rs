@@ -35,7 +35,7 @@ pub(super) async fn sales(
         // ship an order that is cancelled and refunded.
         app.coordinator.links.catch_up_with_all().await.map_err(|error| {
             let detail = format!("it can't read the journals of the other order replicas: {error}");
-            Problem::definite(503, ProblemKind::EvidenceUnavailable, detail)
+            Problem::definite(ProblemKind::EvidenceUnavailable, detail)
         })?;
     }
     let SoldBy { orders, next } = app.coordinator.store.sold_by(actor, after.max(from), MAX_SALES).await?;

@@ -155,7 +155,7 @@ pub(super) async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Prob
         _ => return Err(Problem::invalid("id", "an order is named by its number or its UUID")),
     };
     let unknown =
-        || Problem::definite(404, ProblemKind::NoSuchOrder, format!("Order {name} not found in the order server."));
+        || Problem::definite(ProblemKind::NoSuchOrder, format!("Order {name} not found in the order server."));
     let id = id.ok_or_else(unknown)?;
     app.coordinator.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)
 }

@@ -55,13 +55,13 @@ fn is_same_book(entry: &Fields, book: &ItemState) -> bool {
 }
 
 fn busy() -> Problem {
-    Problem::from_message(409, ProblemKind::TooManyImports, ImportError::Running)
+    Problem::from_message(ProblemKind::TooManyImports, ImportError::Running).with_status(409)
 }
 
 fn to_problem(error: CallError) -> Problem {
     match error {
         CallError::Refused { problem, .. } => *problem,
-        error => Problem::uncertain(503, ProblemKind::CatalogUnavailable, error.to_string()),
+        error => Problem::uncertain(ProblemKind::CatalogUnavailable, error.to_string()),
     }
 }
 
@@ -73,6 +73,6 @@ impl Stopped {
 
 impl From<Stopped> for Problem {
     fn from(stopped: Stopped) -> Self {
-        Self::uncertain(503, ProblemKind::CatalogUnavailable, stopped.to_string())
+        Self::uncertain(ProblemKind::CatalogUnavailable, stopped.to_string())
     }
 }

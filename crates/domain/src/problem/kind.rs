@@ -1,13 +1,13 @@
-//! The kinds of problems, and their names in JSON and logs.
+//! The kinds of problems, with their HTTP statuses and their names in JSON and logs.
 //!
 //! The names are public: clients of the API compare them, so they never change.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
-/// Defines [`ProblemKind`] and the conversions to and from its names with one table.
+/// Defines [`ProblemKind`] with one table of statuses and names.
 macro_rules! problem_kinds {
-    ($($(#[$doc:meta])* $variant:ident = $name:literal,)+) => {
+    ($($(#[$doc:meta])* $variant:ident = ($status:literal, $name:literal),)+) => {
         /// The kind of a [`Problem`](super::Problem). Programs decide by it, never by the text.
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum ProblemKind {
@@ -28,6 +28,14 @@ macro_rules! problem_kinds {
                 }
             }
 
+            /// The HTTP status, unless a problem [has another](super::Problem::with_status).
+            pub fn status(&self) -> u16 {
+                match self {
+                    $(Self::$variant => $status,)+
+                    Self::Unknown(_) => 500,
+                }
+            }
+
             fn from_name(name: String) -> Self {
                 match name.as_str() {
                     $($name => Self::$variant,)+
@@ -41,267 +49,267 @@ macro_rules! problem_kinds {
 problem_kinds! {
     // Requests that can't be read or served.
     /// A parameter is missing.
-    Missing = "missing",
+    Missing = (400, "missing"),
     /// A parameter has the wrong type or is out of range.
-    Invalid = "invalid",
+    Invalid = (422, "invalid"),
     /// The body can't be read.
-    BrokenBody = "broken-body",
+    BrokenBody = (400, "broken-body"),
     /// A form with a file can't be parsed.
-    BrokenForm = "broken-form",
+    BrokenForm = (400, "broken-form"),
     /// The body is not JSON.
-    BrokenJson = "broken-json",
+    BrokenJson = (400, "broken-json"),
     /// The route does not accept the media type of the body.
-    WrongMediaType = "wrong-media-type",
+    WrongMediaType = (415, "wrong-media-type"),
     /// The body or the file exceeds its limit.
-    TooLarge = "too-large",
+    TooLarge = (413, "too-large"),
     /// The body did not arrive in time.
-    BodyTimeout = "too-slow",
+    BodyTimeout = (408, "too-slow"),
     /// The caller has sent too many requests.
-    RateLimited = "too-often",
+    RateLimited = (429, "too-often"),
     /// The visitor has too many unpaid copies or recipients, or is blocked.
-    OrderLimit = "order-limit",
+    OrderLimit = (403, "order-limit"),
     /// No more event streams can be opened.
-    TooManyWatchers = "too-many-watchers",
+    TooManyWatchers = (503, "too-many-watchers"),
     /// The request has no `Host` header, and the response needs it.
-    MissingHost = "no-host",
+    MissingHost = (400, "no-host"),
     /// No route has this path.
-    NoSuchRoute = "no-such-address",
+    NoSuchRoute = (404, "no-such-address"),
     /// The route does not have this method.
-    MethodNotAllowed = "method-not-allowed",
+    MethodNotAllowed = (405, "method-not-allowed"),
     /// The idempotency key belongs to another change of stock.
-    KeyReused = "other-use",
+    KeyReused = (422, "other-use"),
     /// An error that has no kind of its own, such as one of the web framework.
-    Refused = "refused",
+    Refused = (409, "refused"),
     /// An internal error; the log has the cause.
-    Internal = "internal",
+    Internal = (500, "internal"),
 
     // Access.
     /// The request needs an encrypted connection.
-    NotEncrypted = "not-encrypted",
+    NotEncrypted = (403, "not-encrypted"),
     /// The request lacks the cluster's token.
-    MissingToken = "no-token",
+    MissingToken = (401, "no-token"),
     /// The cluster's token or the token of a form is wrong.
-    WrongToken = "wrong-token",
+    WrongToken = (401, "wrong-token"),
     /// A request that only replicas may send does not name its cluster.
-    MissingCluster = "no-cluster",
+    MissingCluster = (401, "no-cluster"),
     /// The request names another cluster.
-    WrongCluster = "another-cluster",
+    WrongCluster = (403, "another-cluster"),
     /// Another site, or a prefetch of the browser, made the request.
-    CrossSite = "not-meant",
+    CrossSite = (403, "not-meant"),
     /// The request lacks the session cookie of the cart.
-    MissingSession = "no-session",
+    MissingSession = (401, "no-session"),
     /// The session belongs to another user.
-    WrongUser = "not-yours",
+    WrongUser = (403, "not-yours"),
     /// The caller is not signed in, or the session has ended.
-    NotSignedIn = "not-signed-in",
+    NotSignedIn = (401, "not-signed-in"),
     /// The role of the staff account or the API token does not allow this.
-    WrongRole = "wrong-role",
+    WrongRole = (403, "wrong-role"),
 
     // Replicas and calls between them.
     /// The caller and the replica have different versions.
-    OtherVersion = "other-version",
+    OtherVersion = (503, "other-version"),
     /// The replica is still checking its identity.
-    Starting = "starting",
-    Stopping = "stopping",
+    Starting = (503, "starting"),
+    Stopping = (503, "stopping"),
     /// Another catalog does this work now, because a catalog is stopping or coming back.
-    HandedOver = "handed-over",
+    HandedOver = (503, "handed-over"),
     /// The replica accepts no writes, because its actor is frozen or retired.
-    ActorEnded = "ended",
+    ActorEnded = (503, "ended"),
     /// A queue is full.
-    Busy = "busy",
+    Busy = (503, "busy"),
     /// A replica can't serve the request at the moment.
-    NotNow = "not-now",
+    NotNow = (503, "not-now"),
     /// The request arrived after its caller had stopped waiting.
-    Expired = "expired",
+    Expired = (503, "expired"),
     /// No connection to a replica could be made.
-    Unreachable = "unreachable",
+    Unreachable = (503, "unreachable"),
     /// No answer came in time, so the operation may have happened.
-    NoAnswer = "no-answer",
+    NoAnswer = (503, "no-answer"),
     /// A catalog replica that has to take part does not answer.
-    PeerUnavailable = "member-missing",
-    DiskFull = "disk-full",
+    PeerUnavailable = (503, "member-missing"),
+    DiskFull = (507, "disk-full"),
     /// The shared database did not take the write.
-    DatabaseUnavailable = "no-database",
+    DatabaseUnavailable = (503, "no-database"),
     /// Stored data or an uploaded picture can't be read.
-    Unreadable = "unreadable",
+    Unreadable = (503, "unreadable"),
     /// The journal entries of another replica can't be accepted.
-    EntriesRejected = "not-taken",
+    EntriesRejected = (422, "not-taken"),
 
     // Books and stock.
     /// The shop has no book with this id.
-    NoSuchItem = "no-such-item",
+    NoSuchItem = (404, "no-such-item"),
     /// The book is archived.
-    NoLongerSold = "no-longer-sold",
+    NoLongerSold = (404, "no-longer-sold"),
     /// The shop has no book with this title.
-    NoSuchTitle = "no-such-title",
+    NoSuchTitle = (404, "no-such-title"),
     /// The shop has no books under this topic.
-    NoSuchTopic = "no-such-topic",
-    NoSuchCover = "no-such-cover",
+    NoSuchTopic = (404, "no-such-topic"),
+    NoSuchCover = (404, "no-such-cover"),
     /// The id belongs to another book.
-    IdTaken = "other-book",
+    IdTaken = (409, "other-book"),
     /// No catalog replica answers the frontend.
-    CatalogUnavailable = "no-catalog",
+    CatalogUnavailable = (503, "no-catalog"),
     /// The search index is being built.
-    SearchNotReady = "search-building",
+    SearchNotReady = (503, "search-building"),
     /// The book's home does not answer.
-    HomeUnavailable = "home-away",
+    HomeUnavailable = (503, "home-away"),
     /// The book must be imported at its home.
-    NotHome = "not-home",
+    NotHome = (409, "not-home"),
     /// The units are moving between replicas.
-    UnitsMoving = "moving",
+    UnitsMoving = (503, "moving"),
     /// The stock was changed, but the price was not.
-    PartlyApplied = "half",
+    PartlyApplied = (503, "half"),
     /// The change was saved, but the book can't be read back.
-    SavedButUnreadable = "done-unseen",
+    SavedButUnreadable = (503, "done-unseen"),
     /// The price changes so much that the operator has to confirm it.
-    PriceJump = "price-jump",
+    PriceJump = (409, "price-jump"),
     /// Several books have this ISBN: name one by its item number.
-    SeveralOffers = "several-offers",
+    SeveralOffers = (409, "several-offers"),
     /// The stock has changed since the operator began to count.
-    CountOutdated = "count-outdated",
+    CountOutdated = (409, "count-outdated"),
     /// A note was not written into the record of changes.
-    NoteRejected = "not-noted",
+    NoteRejected = (500, "not-noted"),
 
     // Purchases.
     /// No unit of the book is left.
-    SoldOut = "sold-out",
+    SoldOut = (404, "sold-out"),
     /// Fewer units are left than requested.
-    NotEnough = "not-enough",
+    NotEnough = (409, "not-enough"),
     /// The idempotency key belongs to an order with another basket or another customer.
-    OtherBasket = "other-basket",
+    OtherBasket = (422, "other-basket"),
     /// The remaining units belong to a replica that does not answer.
-    HeldElsewhere = "held-elsewhere",
+    HeldElsewhere = (503, "held-elsewhere"),
     /// The remaining units are stranded. Only pages use it; the API says [`Self::HeldElsewhere`].
-    Stranded = "stranded",
+    Stranded = (503, "stranded"),
     /// The units are at another replica, so the purchase needs a request of its own.
-    NeedsPatience = "ask-alone",
+    NeedsPatience = (503, "ask-alone"),
     /// No order replica answers, so nothing was bought.
-    CheckoutUnavailable = "no-order-replica",
+    CheckoutUnavailable = (503, "no-order-replica"),
     /// No catalog replica answers the order replica.
-    SellerUnavailable = "no-catalog-replica",
+    SellerUnavailable = (503, "no-catalog-replica"),
     /// The shop does not deliver to this country.
-    NoDelivery = "no-delivery",
+    NoDelivery = (409, "no-delivery"),
     /// The shop does not offer this way to pay.
-    PaymentNotOffered = "payment-not-offered",
+    PaymentNotOffered = (409, "payment-not-offered"),
     /// The discount code is unknown, or does not apply.
-    CodeRefused = "code-refused",
+    CodeRefused = (409, "code-refused"),
     /// The gift card is unknown, blocked or expired, or has too little on it.
-    GiftCardRefused = "gift-card-refused",
+    GiftCardRefused = (409, "gift-card-refused"),
     /// There is no gift card with this id or code.
-    NoSuchGiftCard = "no-such-gift-card",
+    NoSuchGiftCard = (404, "no-such-gift-card"),
     /// Gift cards and limited codes can't be used now, because a catalog is down or the shop was restored.
-    BalancesUnavailable = "balances-unavailable",
+    BalancesUnavailable = (503, "balances-unavailable"),
 
     // Orders.
-    NoSuchOrder = "no-such-order",
+    NoSuchOrder = (404, "no-such-order"),
     /// The order has a new link, because this one may have reached a stranger. Only pages use it.
-    LinkReplaced = "link-replaced",
+    LinkReplaced = (410, "link-replaced"),
     /// The replica has no customer data with this id.
-    NoSuchCustomer = "no-such-customer",
+    NoSuchCustomer = (404, "no-such-customer"),
     /// The order has no document with this number.
-    NoSuchDocument = "no-such-document",
+    NoSuchDocument = (404, "no-such-document"),
     /// The order can't get from its state to the requested one.
-    StepNotAllowed = "no-such-step",
+    StepNotAllowed = (409, "no-such-step"),
     /// The state of the order no longer allows the change.
-    OrderChanged = "order-changed",
+    OrderChanged = (409, "order-changed"),
     /// The order is paid in advance, and money is missing.
-    NotPaid = "not-paid",
+    NotPaid = (409, "not-paid"),
     /// No order replica answers, so orders can't be shown or changed.
-    OrdersUnavailable = "order-out-of-reach",
+    OrdersUnavailable = (503, "order-out-of-reach"),
     /// The order has to be advanced at another catalog replica.
-    DecidedElsewhere = "decided-elsewhere",
+    DecidedElsewhere = (421, "decided-elsewhere"),
     /// A catalog has recorded the step, but the order replica has not stored it yet.
-    StepNotStored = "not-kept",
+    StepNotStored = (503, "not-kept"),
     /// The mail server refuses the mail.
-    MailRefused = "mail-refused",
+    MailRefused = (422, "mail-refused"),
     /// The mail server did not take the mail; a later attempt may succeed.
-    MailNotSent = "mail-not-sent",
+    MailNotSent = (503, "mail-not-sent"),
 
     // Carts and lists.
     /// The shop has no cart replicas.
-    NoCarts = "no-carts",
+    NoCarts = (404, "no-carts"),
     /// Too few cart replicas answer.
-    CartReplicasUnavailable = "no-cart-replica",
+    CartReplicasUnavailable = (503, "no-cart-replica"),
     /// [`Self::CartReplicasUnavailable`] on a page of the cart.
-    CartUnavailable = "carts-out-of-reach",
+    CartUnavailable = (503, "carts-out-of-reach"),
     /// [`Self::NoAnswer`] on a page of the cart.
-    CartUncertain = "cart-unsure",
+    CartUncertain = (503, "cart-unsure"),
     /// The book is not in the cart.
-    NotInCart = "not-in-the-cart",
+    NotInCart = (404, "not-in-the-cart"),
     /// The cart would exceed one of its limits.
-    CartFull = "too-much",
+    CartFull = (409, "too-much"),
     /// The cart has nothing to buy.
-    CartEmpty = "cart-empty",
+    CartEmpty = (409, "cart-empty"),
     /// The cart's content or total has changed since the customer saw it.
-    CartChanged = "cart-changed",
+    CartChanged = (409, "cart-changed"),
     /// The cart may have been ordered, but no order replica can confirm it.
-    CheckoutUncertain = "checkout-unsure",
+    CheckoutUncertain = (503, "checkout-unsure"),
     /// There is no such list, or its replicas do not answer.
-    NoSuchList = "no-such-list",
+    NoSuchList = (404, "no-such-list"),
     /// The number of a book that is added to a list is unknown.
-    NoSuchBookForList = "no-such-book",
+    NoSuchBookForList = (422, "no-such-book"),
     /// The link only allows reading the list.
-    ReadOnlyLink = "read-only",
+    ReadOnlyLink = (403, "read-only"),
     /// [`Self::WrongToken`] in a form of a list.
-    WrongListToken = "wrong-list-token",
+    WrongListToken = (403, "wrong-list-token"),
     /// [`Self::NoAnswer`] on a page of a list.
-    ListUncertain = "list-in-doubt",
+    ListUncertain = (503, "list-in-doubt"),
     /// The cart replica does not know the layout yet.
-    LayoutUnknown = "no-layout",
+    LayoutUnknown = (503, "no-layout"),
     /// The cart replicas share their data in PostgreSQL, so they have no layout.
-    SharedStore = "shared",
+    SharedStore = (409, "shared"),
 
     // Accounts.
-    NoAccounts = "no-accounts",
+    NoAccounts = (404, "no-accounts"),
     /// Too few replicas of the account answer.
-    AccountsUnavailable = "no-quorum",
+    AccountsUnavailable = (503, "no-quorum"),
     /// No account has this e-mail address.
-    NoSuchUser = "no-such-user",
+    NoSuchUser = (404, "no-such-user"),
     /// An account has this e-mail address already.
-    AccountExists = "account-exists",
+    AccountExists = (409, "account-exists"),
     /// No account has this e-mail address and this password.
-    WrongPassword = "wrong-password",
+    WrongPassword = (401, "wrong-password"),
 
     // Imports.
-    NoSuchImport = "no-such-import",
+    NoSuchImport = (404, "no-such-import"),
     /// The catalog runs as many imports as it allows.
-    TooManyImports = "too-many-imports",
+    TooManyImports = (429, "too-many-imports"),
     /// The catalog of the import does not answer.
-    ImportUnavailable = "import-away",
+    ImportUnavailable = (503, "import-away"),
     /// The import has started or ended already. A caller that repeats its request learns that the first one arrived.
-    ImportBegun = "begun",
+    ImportBegun = (409, "begun"),
     /// The upload accepts no more data.
-    UploadClosed = "not-arriving",
+    UploadClosed = (409, "not-arriving"),
     /// A part of the file does not begin where the last one ended.
-    WrongUploadOffset = "wrong-place",
+    WrongUploadOffset = (409, "wrong-place"),
     /// The catalog's disk has no room for the file.
-    NoRoomForUpload = "no-room",
+    NoRoomForUpload = (507, "no-room"),
     /// The catalog can't store the file.
-    UploadNotStored = "not-written",
+    UploadNotStored = (503, "not-written"),
     /// The task that writes the file has failed.
-    UploadFailed = "broken",
+    UploadFailed = (500, "broken"),
 
     // Retirements.
     /// No replica of this name was ever in the shop.
-    NeverMember = "never-there",
+    NeverMember = (404, "never-there"),
     /// The replica answers and has no former actor, so there is nothing to retire.
-    StillRunning = "it-answers",
+    StillRunning = (409, "it-answers"),
     /// Another catalog replica runs this retirement.
-    WrongTaker = "not-here",
+    WrongTaker = (409, "not-here"),
     /// The catalog replica that runs retirements does not answer.
-    TakerUnavailable = "taker-away",
+    TakerUnavailable = (503, "taker-away"),
     /// An order replica that may know the last sales does not answer.
-    EvidenceUnavailable = "order-missing",
+    EvidenceUnavailable = (503, "order-missing"),
     /// The retirement is refused for another reason.
-    RetirementRefused = "not-retired",
+    RetirementRefused = (409, "not-retired"),
 
     // Other pages.
     /// The shop has no such legal page.
-    NoSuchPage = "no-such-page",
-    NoSuchSitemapPart = "no-such-part",
+    NoSuchPage = (404, "no-such-page"),
+    NoSuchSitemapPart = (404, "no-such-part"),
     /// There is no such replica, or no action for it.
-    NoSuchReplica = "no-such-replica",
-    NoSuchReport = "no-such-report",
+    NoSuchReplica = (404, "no-such-replica"),
+    NoSuchReport = (404, "no-such-report"),
 }
 
 impl fmt::Display for ProblemKind {

@@ -172,11 +172,11 @@ impl From<CallError> for Problem {
         let text = error.to_string();
         match error {
             CallError::Refused { problem, .. } => *problem,
-            CallError::Unreachable { .. } => Self::definite(503, ProblemKind::Unreachable, text),
-            CallError::OtherVersion { .. } => Self::definite(503, ProblemKind::OtherVersion, text),
-            CallError::Busy { .. } => Self::definite(503, ProblemKind::Busy, text),
+            CallError::Unreachable { .. } => Self::definite(ProblemKind::Unreachable, text),
+            CallError::OtherVersion { .. } => Self::definite(ProblemKind::OtherVersion, text),
+            CallError::Busy { .. } => Self::definite(ProblemKind::Busy, text),
             CallError::TimedOut { .. } | CallError::Broken { .. } | CallError::Malformed { .. } => {
-                Self::uncertain(503, ProblemKind::NoAnswer, text)
+                Self::uncertain(ProblemKind::NoAnswer, text)
             }
         }
     }
@@ -191,7 +191,7 @@ fn problem(status: u16, body: &[u8]) -> Problem {
         .map_or_else(|_| format!("It answered {status} without saying why."), |failure| failure.message);
     // Neither states whether the call had an effect. After a client error it had none; after a server error it may have.
     let definite = status < 500;
-    Problem { definite, ..Problem::definite(status, ProblemKind::Refused, detail) }
+    Problem { definite, ..Problem::definite(ProblemKind::Refused, detail).with_status(status) }
 }
 
 /// Returns the innermost error; the outer ones only repeat it.
@@ -236,7 +236,7 @@ mod tests {
         let reason = || "why".to_owned();
         let refused = |status, definite| CallError::Refused {
             to: to(),
-            problem: Box::new(Problem { definite, ..Problem::definite(status, ProblemKind::Refused, "x") }),
+            problem: Box::new(Problem { definite, ..Problem::definite(ProblemKind::Refused, "x").with_status(status) }),
         };
         // error, definite, worth another replica, shows it is down
         let table = [

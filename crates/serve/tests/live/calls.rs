@@ -17,11 +17,11 @@ async fn greet(insider: Insider, body: web::Json<Value>) -> web::Json<Value> {
 }
 
 async fn held() -> Result<HttpResponse, Refusal> {
-    Err(Problem::definite(503, ProblemKind::HeldElsewhere, "catalogB holds it").into())
+    Err(Problem::definite(ProblemKind::HeldElsewhere, "catalogB holds it").into())
 }
 
 async fn classic() -> Result<HttpResponse, ClassicRefusal> {
-    Err(Problem::definite(404, ProblemKind::SoldOut, "none left").into())
+    Err(Problem::definite(ProblemKind::SoldOut, "none left").into())
 }
 
 async fn elsewhere() -> HttpResponse {

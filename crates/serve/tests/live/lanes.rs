@@ -58,7 +58,7 @@ async fn square(squarer: Data<Squarer>, batch: web::Json<Vec<u64>>) -> Result<we
     squarer.arrived.add_permits(1);
     squarer.open.acquire().await.unwrap().forget();
     if batch.contains(&13) {
-        return Err(Problem::definite(503, ProblemKind::Refused, "no squares today").into());
+        return Err(Problem::definite(ProblemKind::Refused, "no squares today").with_status(503).into());
     }
     let answers = batch.iter().map(|number| number * number);
     // Simulates a replica that returns too few answers.

@@ -79,7 +79,8 @@ pub(crate) async fn create_pages(
         let page = if is_picks { PageId::picks() } else { PageId::from_seed(&format!("tag {}", name.to_lowercase())) };
         if let Err(error) = pages::create(&desk.shop, &page, &title(&name), books).await {
             let (status, text) = pages::explain(&desk, error, &PageForm::default()).await?;
-            refusal = Some(Problem::definite(status.as_u16(), ProblemKind::Invalid, format!("{name}: {text}")));
+            refusal =
+                Some(Problem::definite(ProblemKind::Invalid, format!("{name}: {text}")).with_status(status.as_u16()));
             break;
         }
     }

@@ -69,8 +69,8 @@ impl Submission<'_> {
     }
 
     async fn read_parts(&mut self, mut form: Upload) -> Result<(), Problem> {
-        let broken = |_| Problem::definite(400, ProblemKind::BrokenForm, "Only part of the form was received.");
-        let too_large = || Problem::definite(413, ProblemKind::TooLarge, "The form is too large.");
+        let broken = |_| Problem::definite(ProblemKind::BrokenForm, "Only part of the form was received.");
+        let too_large = || Problem::definite(ProblemKind::TooLarge, "The form is too large.");
         let mut room = FORM_BYTES;
         for _ in 0..MAX_FIELDS {
             let Some(mut part) = form.next_field().await.map_err(broken)? else { return Ok(()) };

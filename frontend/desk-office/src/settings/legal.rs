@@ -79,7 +79,7 @@ pub(crate) struct LegalForm {
 fn find(desk: &Desk) -> Result<Setting, Problem> {
     let name = desk.request.path().rsplit('/').next().unwrap_or_default();
     let setting = Setting::PAGES.into_iter().find(|page| page.name() == name);
-    setting.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchPage, desk.texts.desk_settings().no_setting(name)))
+    setting.ok_or_else(|| Problem::definite(ProblemKind::NoSuchPage, desk.texts.desk_settings().no_setting(name)))
 }
 
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {

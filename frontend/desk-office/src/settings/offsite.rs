@@ -179,7 +179,7 @@ async fn test_bucket(desk: &Desk, form: &OffsiteForm, earlier: Entry) -> HttpRes
     let words = desk.texts.desk_offsite();
     let earlier_secret = earlier.bucket.get(BucketField::Secret);
     let mut bucket = BucketSettings::default();
-    let mut fields = BucketField::iter().map(|field| {
+    let fields = BucketField::iter().map(|field| {
         let mut shown = form_field(desk.texts, field, form.typed(field));
         let keeps_secret = matches!(field, BucketField::Secret) && form.secret.trim().is_empty();
         if bucket.set(field, if keeps_secret { earlier_secret } else { form.typed(field) }).is_err() {
@@ -187,6 +187,7 @@ async fn test_bucket(desk: &Desk, form: &OffsiteForm, earlier: Entry) -> HttpRes
         }
         shown
     });
+    let mut fields: Vec<_> = fields.collect();
     let mut failure = None;
     let mut is_key_refused = false;
     if fields.iter().all(|field| field.error.is_empty()) {
@@ -202,15 +203,14 @@ async fn test_bucket(desk: &Desk, form: &OffsiteForm, earlier: Entry) -> HttpRes
         let advice = explain(desk.texts, error.cause);
         failure = Some(FailureText { title: words.test_failed().into(), advice, detail: error.detail });
     }
-    if !bucket.get(BucketField::Secret).is_empty() && !is_key_refused {
-        let [.., secret] = &mut fields;
+    if !bucket.get(BucketField::Secret).is_empty()
+        && !is_key_refused
+        && let Some(secret) = fields.last_mut()
+    {
         secret.hint = words.secret_kept().into();
     }
     let entry = seal(desk, &Entry { bucket, keys: earlier.keys, is_tested: false });
-    private_page(
-        StatusCode::UNPROCESSABLE_ENTITY,
-        &BucketPage { fields: fields.into(), entry, failure, ..first_page(desk) },
-    )
+    private_page(StatusCode::UNPROCESSABLE_ENTITY, &BucketPage { fields, entry, failure, ..first_page(desk) })
 }
 
 fn download(desk: &Desk, bucket: &BucketSettings, keys: &KeyPair) -> HttpResponse {

@@ -136,7 +136,7 @@ struct SectionView {
 impl SettingsPage {
     pub(super) async fn new(desk: &Desk, entries: &Entries) -> Self {
         let mut sections = Vec::new();
-        for &section in SettingsSection::VARIANTS.filter(|section| entries.needs(*section)) {
+        for &section in SettingsSection::VARIANTS.iter().filter(|section| entries.needs(**section)) {
             sections.push(SectionView::new(desk, section, entries).await);
         }
         let title = match sections.as_slice() {

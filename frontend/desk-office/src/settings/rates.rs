@@ -167,7 +167,7 @@ struct RateQuery {
 }
 
 fn no_such_rate(desk: &Desk) -> Problem {
-    Problem::definite(404, ProblemKind::NoSuchPage, desk.texts.rates().is_gone())
+    Problem::definite(ProblemKind::NoSuchPage, desk.texts.rates().is_gone())
 }
 
 pub(crate) async fn show(Administrator(desk): Administrator) -> PageResult {

@@ -255,7 +255,7 @@ mod tests {
     }
 
     fn refusal(kind: ProblemKind) -> Result<(String, Done), Problem> {
-        Err(Problem::definite(409, kind, "it is so"))
+        Err(Problem::definite(kind, "it is so").with_status(409))
     }
 
     #[test]

@@ -127,7 +127,7 @@ async fn plan<'a>(desk: &Desk, name: &'a ReplicaName, direction: Direction) -> R
             let change = system.clients.objects.would_move(&difference).await;
             Ok((leaving_cart(texts, name.as_str(), act, &of_tier, &change), difference))
         }
-        _ => Err(Problem::definite(404, ProblemKind::NoSuchReplica, texts.no_action(name))),
+        _ => Err(Problem::definite(ProblemKind::NoSuchReplica, texts.no_action(name))),
     }
 }
 

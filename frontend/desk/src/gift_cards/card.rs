@@ -170,7 +170,7 @@ struct CardView<'a> {
 
 impl<'a> CardView<'a> {
     async fn load(desk: &'a Desk, id: &str) -> Result<Self, Problem> {
-        let unknown = || Problem::definite(404, ProblemKind::NoSuchGiftCard, "There is no such gift card.");
+        let unknown = || Problem::definite(ProblemKind::NoSuchGiftCard, "There is no such gift card.");
         let history = desk.shop.gift_cards.history(id.parse().map_err(|_| unknown())?).await?.ok_or_else(unknown)?;
         let card = history.balance.card().ok_or_else(unknown)?;
         let replacement = desk.shop.gift_cards.next_replacement(&history).await?;

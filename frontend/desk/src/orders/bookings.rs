@@ -81,7 +81,7 @@ impl BookingForm {
 async fn reverse(desk: &Desk, order: &Order, form: &BookingForm) -> Result<Order, Rejection> {
     let mut bookings = order.bookings().into_iter().map(|one| one.booking);
     let booking = bookings.find(|one| (one.before, one.cents, one.form) == (form.before, form.cents, form.form));
-    let booking = booking.ok_or_else(|| Problem::definite(409, ProblemKind::OrderChanged, ""))?;
+    let booking = booking.ok_or_else(|| Problem::definite(ProblemKind::OrderChanged, ""))?;
     if !booking.is_by_hand() {
         return Err(Rejection::conflict(desk.texts.desk_online().no_reversal()));
     }

@@ -165,7 +165,7 @@ pub(crate) async fn save(SellerForm(desk, pairs): SellerForm<Pairs>, number: Pat
     };
     // The order was shipped while the whole form was open. Saving the e-mail address alone would drop the rest unnoticed.
     if subject.scope == CustomerEditScope::Email && !form.name.is_empty() {
-        let problem = Problem::definite(409, ProblemKind::OrderChanged, "");
+        let problem = Problem::definite(ProblemKind::OrderChanged, "");
         return show_rejection(&desk, &number, problem.into()).await;
     }
     let edited = match subject.read(desk.texts, &form) {

@@ -120,7 +120,7 @@ pub(crate) struct RetryForm {
 pub(crate) async fn retry(SellerForm(desk, form): SellerForm<RetryForm>, number: Path<String>) -> PageResult {
     let order = load(&desk.shop, &number).await?;
     let result = if form.stops.is_some_and(|stops| stops != stop_count(&order)) {
-        Err(Problem::definite(409, ProblemKind::OrderChanged, ""))
+        Err(Problem::definite(ProblemKind::OrderChanged, ""))
     } else {
         Box::pin(desk.shop.orders.online_payments.retry_refund(&order, desk.who())).await
     };

@@ -55,7 +55,7 @@ pub(crate) async fn advance_order(SellerForm(desk, form): SellerForm<StepForm>, 
         || payment_doubt(&order, to).is_some_and(|cents| form.doubt != Some(cents));
     let result = match (to, fields.read(&desk, &order).await) {
         (_, Err(rejection)) => Err(rejection),
-        _ if is_outdated => Err(reject(Problem::definite(409, ProblemKind::OrderChanged, ""))),
+        _ if is_outdated => Err(reject(Problem::definite(ProblemKind::OrderChanged, ""))),
         (Fulfilment::Shipped, Ok(tracking)) => desk.shop.orders.ship_order(step, tracking).await.map_err(reject),
         (_, Ok(_)) => desk.shop.orders.advance_order(step, to).await.map_err(reject),
     };

@@ -103,7 +103,7 @@ pub(crate) async fn submit(SellerForm(desk, form): SellerForm<PutAsideForm>, num
         copies if copies == all_copies(&order) => {
             desk.shop.orders.mark_put_aside(&order, completion(&order), desk.who()).await
         }
-        _ => Err(Problem::definite(409, ProblemKind::OrderChanged, "")),
+        _ => Err(Problem::definite(ProblemKind::OrderChanged, "")),
     };
     if result.is_ok() && form.list.is_some() {
         return Ok(see_other(&format!("{PATH}?marked={}", order.number)));

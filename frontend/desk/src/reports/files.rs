@@ -76,7 +76,7 @@ pub async fn respond(
             }
             reorder(dialect, &shop.order_reader.best_sellers(&gone, usize::MAX).await?, &report)
         }
-        _ => return Err(Problem::definite(404, ProblemKind::NoSuchReport, "There is no such report.")),
+        _ => return Err(Problem::definite(ProblemKind::NoSuchReport, "There is no such report.")),
     };
     Ok(csv::file(file, stream::iter([Ok(table.into())])))
 }

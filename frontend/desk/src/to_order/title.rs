@@ -133,7 +133,7 @@ pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Pairs>, id: Path
 impl<'a> TitleEditor<'a> {
     async fn new(desk: &'a Desk, id: &str) -> Result<Self, Problem> {
         let TitleQuery { what, moved } = desk.query()?;
-        let item = id.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchItem, ""))?;
+        let item = id.parse().map_err(|_| Problem::definite(ProblemKind::NoSuchItem, ""))?;
         let embargo =
             desk.shop.books.sourcing.embargo(desk.shop.books.browse.book(item, &Seen::default()).await?.value.state());
         Ok(Self { desk, item, what, embargo, moved_to: desk.settings().supplier(&moved).cloned(), fields: None })

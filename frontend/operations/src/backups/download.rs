@@ -86,7 +86,8 @@ impl Backups {
         if download.file.is_encrypted {
             return Ok(download);
         }
-        Err(Problem::definite(403, ProblemKind::NoSuchPage, "A backup that is not encrypted stays on the server."))
+        Err(Problem::definite(ProblemKind::NoSuchPage, "A backup that is not encrypted stays on the server.")
+            .with_status(403))
     }
 
     async fn find(&self, name: &str) -> Result<Download, Problem> {
@@ -118,9 +119,9 @@ impl Backups {
 }
 
 pub(super) fn not_found() -> Problem {
-    Problem::definite(404, ProblemKind::NoSuchPage, "There is no backup with this name.")
+    Problem::definite(ProblemKind::NoSuchPage, "There is no backup with this name.")
 }
 
 pub(super) fn unreadable(error: &io::Error) -> Problem {
-    Problem::definite(500, ProblemKind::Internal, "The backup can't be read.").because(error.to_string())
+    Problem::definite(ProblemKind::Internal, "The backup can't be read.").because(error.to_string())
 }

@@ -147,7 +147,7 @@ impl Browse {
         let found = self.book(item, seen).await?;
         if found.value.state().is_archived() {
             let detail = format!("Item with id {item} is no longer sold.");
-            return Err(Problem::definite(404, ProblemKind::NoLongerSold, detail));
+            return Err(Problem::definite(ProblemKind::NoLongerSold, detail));
         }
         Ok(found)
     }

@@ -61,9 +61,9 @@ impl From<CartError> for Problem {
         match error {
             CartError::Book(problem) => problem,
             CartError::NotInIt(item) => {
-                Self::definite(404, ProblemKind::NotInCart, format!("Item {item} is not in the cart."))
+                Self::definite(ProblemKind::NotInCart, format!("Item {item} is not in the cart."))
             }
-            CartError::TooMuch(error) => Self::definite(409, ProblemKind::CartFull, error).at("quantity"),
+            CartError::TooMuch(error) => Self::definite(ProblemKind::CartFull, error).at("quantity"),
             CartError::Objects(error) => error.into(),
         }
     }
@@ -233,7 +233,7 @@ impl Carts {
         let book = self.browse.offered_book(item, seen).await.map_err(CartError::Book)?.value;
         if book.state().count() == 0 {
             let message = format!("Item {item} is out of stock.");
-            return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, message).at("item")));
+            return Err(CartError::Book(Problem::definite(ProblemKind::SoldOut, message).with_status(409).at("item")));
         }
         Ok(book)
     }

@@ -53,12 +53,12 @@ impl From<CodeError> for Problem {
         let detail = format!("{error}: nothing was bought.");
         match error {
             CodeError::TooManyGuesses(limited) => limited.into(),
-            CodeError::Unavailable => Self::definite(503, ProblemKind::NotNow, detail),
+            CodeError::Unavailable => Self::definite(ProblemKind::NotNow, detail),
             CodeError::Unknown
             | CodeError::NotYet(_)
             | CodeError::Expired(_)
             | CodeError::UsedUp
-            | CodeError::Inapplicable(_) => Self::definite(409, ProblemKind::CodeRefused, detail).at("discount_code"),
+            | CodeError::Inapplicable(_) => Self::definite(ProblemKind::CodeRefused, detail).at("discount_code"),
         }
     }
 }

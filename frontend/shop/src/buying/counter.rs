@@ -192,7 +192,7 @@ impl Counter {
             if order.fulfilment().next().contains(&to) {
                 order = self.advance(&order, to, by).await.map_err(|problem| {
                     let detail = "The books are sold, but not marked as handed over yet. Send the same request again.";
-                    Problem::uncertain(503, ProblemKind::PartlyApplied, detail).because(problem.to_string())
+                    Problem::uncertain(ProblemKind::PartlyApplied, detail).because(problem.to_string())
                 })?;
             }
         }
@@ -217,7 +217,7 @@ impl Counter {
     /// 409 for any other order, and 503 if the order can't be changed now.
     pub async fn undo_hand_over(&self, order: Order, by: &OperatorName) -> Result<Order, Problem> {
         if !order.is_counter_sale() {
-            return Err(Problem::definite(409, ProblemKind::StepNotAllowed, "This order was not sold at the counter."));
+            return Err(Problem::definite(ProblemKind::StepNotAllowed, "This order was not sold at the counter."));
         }
         let mut order = self.complete(order, by).await?;
         for item in order.lines.iter().map(|line| line.item).collect::<Vec<_>>() {

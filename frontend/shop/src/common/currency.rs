@@ -41,8 +41,7 @@ impl Currency {
     /// # Errors
     /// 503 if no catalog has answered since the start.
     pub fn confirmed(&self) -> Result<&str, Problem> {
-        let unknown =
-            || Problem::definite(503, ProblemKind::NotNow, "No catalog has reported the currency yet; try again.");
+        let unknown = || Problem::definite(ProblemKind::NotNow, "No catalog has reported the currency yet; try again.");
         self.sign().ok_or_else(unknown)
     }
 
@@ -68,7 +67,7 @@ impl Currency {
             }
         }
         let detail = "No catalog has confirmed the currency; try again.";
-        if is_stored { Ok(()) } else { Err(Problem::uncertain(503, ProblemKind::NoAnswer, detail)) }
+        if is_stored { Ok(()) } else { Err(Problem::uncertain(ProblemKind::NoAnswer, detail)) }
     }
 
     /// Names this frontend's currency to a catalog, and then follows the catalogs as long as the frontend runs.

@@ -19,7 +19,7 @@ pub(crate) async fn save_form(settings: &SettingsStore, currency: &str, form: &S
         Ok(_) => Ok(()),
         Err(SaveError::Store(error)) => Err(error.into()),
         Err(SaveError::Refused(..)) => {
-            Err(Problem::definite(409, ProblemKind::Refused, "The settings have an error. Correct that first."))
+            Err(Problem::definite(ProblemKind::Refused, "The settings have an error. Correct that first."))
         }
     }
 }

@@ -30,8 +30,8 @@ impl From<CounterError> for Problem {
     fn from(error: CounterError) -> Self {
         match error {
             CounterError::Refused(refusal) => refusal.into(),
-            CounterError::CodeTaken => Self::definite(409, ProblemKind::GiftCardRefused, error.to_string()).at("code"),
-            CounterError::NoPartPayment => Self::definite(409, ProblemKind::GiftCardRefused, error.to_string()),
+            CounterError::CodeTaken => Self::definite(ProblemKind::GiftCardRefused, error.to_string()).at("code"),
+            CounterError::NoPartPayment => Self::definite(ProblemKind::GiftCardRefused, error.to_string()),
             CounterError::Failed(problem) => problem,
         }
     }
@@ -206,10 +206,10 @@ impl GiftCards {
             // A catalog that has lost data may lack the payment until it has heard from its peers.
             if !self.catalogs.balances(&[card.id]).await.map_err(Problem::from)?.is_available {
                 let detail = "This payment can't be looked up while a catalog is not responding.";
-                return Err(Problem::definite(503, ProblemKind::BalancesUnavailable, detail).into());
+                return Err(Problem::definite(ProblemKind::BalancesUnavailable, detail).into());
             }
             let detail = "This card has no such payment at the counter, or it was smaller.";
-            return Err(Problem::definite(409, ProblemKind::GiftCardRefused, detail).into());
+            return Err(Problem::definite(ProblemKind::GiftCardRefused, detail).into());
         }
         let change = BalanceChange::Return { draw, total: total_cents, purpose: Purpose::Counter };
         self.change_card(card.id, change, by).await.map(drop)

@@ -34,9 +34,7 @@ impl OrderService {
         let order = self.balances.follow(order).await;
         order.refusal_of(draw).map_or(Ok(()), Err)?;
         if !order.is_drawn(draw) {
-            return Err(
-                Problem::uncertain(503, ProblemKind::BalancesUnavailable, "The card is not confirmed yet.").into()
-            );
+            return Err(Problem::uncertain(ProblemKind::BalancesUnavailable, "The card is not confirmed yet.").into());
         }
         self.do_visible_tasks(&order).await;
         Ok(order)
@@ -51,9 +49,7 @@ impl OrderService {
             cents => self.share_of_card(order, cents)?,
         };
         if !states.is_available {
-            return Err(
-                Problem::definite(503, ProblemKind::BalancesUnavailable, "Gift cards can't be used now.").into()
-            );
+            return Err(Problem::definite(ProblemKind::BalancesUnavailable, "Gift cards can't be used now.").into());
         }
         Ok(Draw { kind: DrawKind::Card { ending, cents }, key })
     }

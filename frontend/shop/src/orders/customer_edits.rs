@@ -38,7 +38,7 @@ impl OrderService {
             return self.documents.assess_with(order, has_new_code).await;
         }
         if request.shown_number != order.customer_edit_number() {
-            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
+            return Err(Problem::definite(ProblemKind::OrderChanged, ""));
         }
         // The order itself comes last, so that the form can be sent again after a failure.
         for other in self.reader.other_parts(order).await? {

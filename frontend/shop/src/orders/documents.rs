@@ -68,8 +68,7 @@ impl Documents {
 
     /// Returns the text of the invoice or credit note with this number.
     pub async fn document_text(&self, order: &Order, number: &str) -> Result<DocumentText, Problem> {
-        let none =
-            || Problem::definite(404, ProblemKind::NoSuchDocument, "This order has no document with this number.");
+        let none = || Problem::definite(ProblemKind::NoSuchDocument, "This order has no document with this number.");
         let (at_ms, document) = order.documents().find(|(_, document)| document.number() == number).ok_or_else(none)?;
         let addressee = self.recipient(document.letterhead.address).await?;
         let logo = self.document_logo(document).await?;

@@ -55,7 +55,7 @@ impl OrderService {
             return Ok(order.clone());
         }
         if !is_repeatable(order, mail) {
-            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
+            return Err(Problem::definite(ProblemKind::OrderChanged, ""));
         }
         let mut prepared = self.prepare_order_mail(order, mail, None).await?;
         if let OrderMail::Ready { letter, .. } = &mut prepared {
@@ -147,14 +147,14 @@ impl OrderService {
             Err(error @ (SendError::Address | SendError::Refused(_))) => Ok((MailOutcome::Refused, Some(error))),
             Err(error @ (SendError::Deferred(_) | SendError::Server(_))) => {
                 let detail = texts.mail_errors().last_failure(texts.mail_errors().send_error(&error));
-                Err(Problem::uncertain(503, ProblemKind::MailNotSent, detail))
+                Err(Problem::uncertain(ProblemKind::MailNotSent, detail))
             }
         }
     }
 }
 
 fn refused(texts: Texts) -> Problem {
-    Problem::definite(422, ProblemKind::MailRefused, texts.desk_outcomes().mail_refused())
+    Problem::definite(ProblemKind::MailRefused, texts.desk_outcomes().mail_refused())
 }
 
 /// Returns the event for a mail that left the outbox while the order was in this state.

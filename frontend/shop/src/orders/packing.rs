@@ -44,7 +44,7 @@ impl OrderService {
     /// Brings an order into another state, and returns it.
     pub async fn advance_order(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
         if step.has_other_copies() {
-            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
+            return Err(Problem::definite(ProblemKind::OrderChanged, ""));
         }
         self.check_real_money(step.order, to)?;
         let is_reviewed = self.review_payment(step.order, to).await?;
@@ -85,7 +85,7 @@ impl OrderService {
         let result = self.online_payments.review(&mut current).await;
         match step_obstacle(&current, to).filter(|obstacle| Some(*obstacle) != step_obstacle(order, to)) {
             Some(StepObstacle::Prohibition(prohibition)) => Err(prohibition.into()),
-            Some(StepObstacle::Warning(_)) => Err(Problem::definite(409, ProblemKind::OrderChanged, "")),
+            Some(StepObstacle::Warning(_)) => Err(Problem::definite(ProblemKind::OrderChanged, "")),
             None => Ok(result.is_ok()),
         }
     }
@@ -108,7 +108,7 @@ impl OrderService {
     ) -> Result<Order, Problem> {
         if !takes_tracking(order) {
             let detail = "Only a delivery that is packed or shipped can have a tracking number: nothing was changed.";
-            return Err(Problem::definite(409, ProblemKind::StepNotAllowed, detail));
+            return Err(Problem::definite(ProblemKind::StepNotAllowed, detail));
         }
         let tracking = match tracking {
             Some(tracking) => Some(self.erasable_tracking(order, tracking).await?),
@@ -173,7 +173,7 @@ impl OrderService {
         let is_as_shown =
             step.order.fulfilment() == Fulfilment::Packed && payment.cents == step.order.payment_due_cents();
         if step.has_other_copies() || !(is_repetition || is_as_shown) {
-            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
+            return Err(Problem::definite(ProblemKind::OrderChanged, ""));
         }
         self.check_real_money(step.order, Fulfilment::Shipped)?;
         let order = self.record_booking(step.order, payment, step.by).await?;

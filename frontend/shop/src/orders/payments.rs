@@ -60,5 +60,5 @@ fn left_to_provider(direction: Direction) -> Problem {
         }
         Direction::Refund => "This money goes back to the customer's card automatically: nothing was recorded.",
     };
-    Problem::definite(409, ProblemKind::StepNotAllowed, detail)
+    Problem::definite(ProblemKind::StepNotAllowed, detail)
 }

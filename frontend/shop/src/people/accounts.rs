@@ -110,34 +110,32 @@ impl From<AccountError> for Problem {
     fn from(error: AccountError) -> Self {
         match error {
             AccountError::Taken => {
-                Self::definite(409, ProblemKind::AccountExists, "An account with this email address already exists.")
+                Self::definite(ProblemKind::AccountExists, "An account with this email address already exists.")
                     .at("email")
             }
             AccountError::Wrong => {
-                Self::definite(401, ProblemKind::WrongPassword, "The email address or password is incorrect.")
+                Self::definite(ProblemKind::WrongPassword, "The email address or password is incorrect.")
             }
             AccountError::CommonPassword => Self::invalid(
                 "password",
                 "This password is too easy to guess. Choose another, such as three unrelated words.",
             ),
             AccountError::NotSignedIn => {
-                Self::definite(401, ProblemKind::NotSignedIn, "You are not signed in; sign in first.")
+                Self::definite(ProblemKind::NotSignedIn, "You are not signed in; sign in first.")
             }
             AccountError::RateLimited(error) => error.into(),
             AccountError::Busy => {
-                Self::definite(503, ProblemKind::Busy, "Too many people are signing in; nothing was done. Try again.")
+                Self::definite(ProblemKind::Busy, "Too many people are signing in; nothing was done. Try again.")
             }
             AccountError::Objects(ObjectsError::None) => {
-                Self::definite(404, ProblemKind::NoAccounts, "This shop has no accounts; customers buy as guests.")
+                Self::definite(ProblemKind::NoAccounts, "This shop has no accounts; customers buy as guests.")
             }
             AccountError::Objects(error @ ObjectsError::Full) => error.into(),
             AccountError::Objects(ObjectsError::Unreachable) => Self::definite(
-                503,
                 ProblemKind::AccountsUnavailable,
                 "Accounts are unavailable at the moment; nothing was done. Try again in a moment.",
             ),
             AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => Self::uncertain(
-                503,
                 ProblemKind::NoAnswer,
                 "No response was received, but it may have succeeded. Try signing in before you send it again.",
             ),

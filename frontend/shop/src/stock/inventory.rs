@@ -69,7 +69,7 @@ impl Inventory {
     pub async fn add_book(&self, book: &NewBook) -> Result<ItemState, Problem> {
         if let Ok(other) = self.browse.book(book.id, &Seen::default()).await {
             let detail = format!("Item {} is another book: {}.", book.id, other.value.state().title.value);
-            return Err(Problem::definite(409, ProblemKind::IdTaken, detail).at("id"));
+            return Err(Problem::definite(ProblemKind::IdTaken, detail).at("id"));
         }
         self.change(self.catalogs.shelve(book)).await
     }

@@ -34,7 +34,7 @@ impl Dismissals {
             return Ok(());
         };
         let file = &folder.join(name);
-        let problem = Problem::definite(500, ProblemKind::Internal, "The notice can't be dismissed.");
+        let problem = Problem::definite(ProblemKind::Internal, "The notice can't be dismissed.");
         tokio::fs::write(file, "").await.map_err(|error| problem.because(cluster::path_error(file, &error).to_string()))
     }
 }

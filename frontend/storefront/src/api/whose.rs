@@ -70,7 +70,7 @@ pub(super) async fn whose(shop: &Shop, request: &HttpRequest, user: &str) -> Res
 
 async fn own(shop: &Shop, request: &HttpRequest, user: &str) -> Result<CartOwner, Problem> {
     intent::reject_cross_site(request)?;
-    let no_session = || Problem::definite(401, ProblemKind::MissingSession, "Send the session cookie of this cart.");
+    let no_session = || Problem::definite(ProblemKind::MissingSession, "Send the session cookie of this cart.");
     let session = visitor::owner(request, shop).await.ok_or_else(no_session)?;
     let owner = session.buyer();
     let is_own = match (user.contains('@'), session.member()) {
@@ -84,7 +84,7 @@ async fn own(shop: &Shop, request: &HttpRequest, user: &str) -> Result<CartOwner
     if is_own {
         return Ok(CartOwner { owner, session: Some(session) });
     }
-    Err(Problem::definite(403, ProblemKind::WrongUser, "The session cookie belongs to another user."))
+    Err(Problem::definite(ProblemKind::WrongUser, "The session cookie belongs to another user."))
 }
 
 /// Returns the buyer with this e-mail address or user id.
@@ -98,6 +98,6 @@ async fn named(shop: &Shop, user: &str) -> Result<Buyer, Problem> {
     }
     let email: Email = user.parse().map_err(|error: NotValid| Problem::invalid("email", format!("email: {error}.")))?;
     let account = shop.people.accounts.find(&email).await?;
-    let unknown = || Problem::definite(404, ProblemKind::NoSuchUser, "There is no account of this e-mail address.");
+    let unknown = || Problem::definite(ProblemKind::NoSuchUser, "There is no account of this e-mail address.");
     account.map(|id| id.to_string().parse().unwrap_or_default()).ok_or_else(unknown)
 }

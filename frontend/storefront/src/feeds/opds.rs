@@ -94,7 +94,7 @@ pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRe
         futures::join!(shop.books.browse.books_below(Some(&topic), after, PAGE, &seen), shop.books.browse.topics());
     let part = part.map_err(Problem::from)?.value;
     if part.books.is_empty() && after.is_none() || domain::topic::is_same(&topic, domain::topic::SPECIAL_ORDER) {
-        return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
+        return Err(Problem::definite(ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     let next = part.next.map(|last| FeedLocation::Topic(topic.clone(), Some(Cursor(last))));
     let feed = Feed {
@@ -134,7 +134,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
 }
 
 pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Answer {
-    let none = |_| Problem::definite(404, ProblemKind::NoSuchItem, "There is no book at this address.");
+    let none = |_| Problem::definite(ProblemKind::NoSuchItem, "There is no book at this address.");
     let id: ItemId = id.parse().map_err(none)?;
     let found = shop.books.browse.offered_book(id, &Seen::default()).await?;
     let book = &shop.books.browse.with_details(found.value).await;

@@ -73,8 +73,7 @@ pub(super) async fn index(shop: Data<Shop>, request: HttpRequest) -> Result<Http
 }
 
 pub(super) async fn part(shop: Data<Shop>, file: Path<String>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
-    let none =
-        || Problem::definite(404, ProblemKind::NoSuchSitemapPart, "There is no such sitemap file. See /sitemap.xml.");
+    let none = || Problem::definite(ProblemKind::NoSuchSitemapPart, "There is no such sitemap file. See /sitemap.xml.");
     let origin = origin(&request)?;
     match Part::read(&file).ok_or_else(none)? {
         Part::Topics => {
@@ -106,7 +105,7 @@ fn pages_above_books(topics: &[TopicCount]) -> Vec<String> {
 /// Returns the shop's origin: a sitemap needs absolute addresses.
 fn origin(request: &HttpRequest) -> Result<String, Problem> {
     let message = "Send a Host header. It is needed to build the sitemap's URLs.";
-    visitor::origin(request).ok_or_else(|| Problem::definite(400, ProblemKind::MissingHost, message))
+    visitor::origin(request).ok_or_else(|| Problem::definite(ProblemKind::MissingHost, message))
 }
 
 /// Streams the document. Addresses need no XML escaping: they have only letters, digits and characters that are valid in URLs.

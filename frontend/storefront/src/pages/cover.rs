@@ -36,7 +36,7 @@ impl File {
 }
 
 pub(super) async fn cover(shop: Data<Shop>, file: Path<String>, request: HttpRequest) -> PageResult {
-    let none = || Problem::definite(404, ProblemKind::NoSuchCover, "There is no such cover.");
+    let none = || Problem::definite(ProblemKind::NoSuchCover, "There is no such cover.");
     match File::read(&file).ok_or_else(none)? {
         File::Drawn(id) => {
             let state = load_state(&shop, id).await?;
@@ -46,7 +46,7 @@ pub(super) async fn cover(shop: Data<Shop>, file: Path<String>, request: HttpReq
             let state = load_state(&shop, id).await?;
             let png = shop.books.png_covers.render(&state).await.map_err(|covers::Busy| {
                 let message = "Too many covers are being generated. Try again in a moment.";
-                Problem { after_s: Some(NonZeroU16::MIN), ..Problem::definite(503, ProblemKind::Busy, message) }
+                Problem { after_s: Some(NonZeroU16::MIN), ..Problem::definite(ProblemKind::Busy, message) }
             })?;
             Ok(picture(Media::Png.media_type(), lifetime(&request, &state), png))
         }

@@ -81,7 +81,7 @@ fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: ProblemK
     session.filter(|session| shop.people.signer.is_form_token(session, token)).ok_or_else(|| {
         let detail = "This form does not belong to your session, so nothing was bought or changed. Cookies may be \
             disabled, or the page may have expired. Reopen the page and try again.";
-        Problem::definite(403, kind, detail)
+        Problem::definite(kind, detail).with_status(403)
     })
 }
 

@@ -206,7 +206,7 @@ pub(super) async fn print_from_mail(
 }
 
 fn no_card() -> Problem {
-    Problem::definite(404, ProblemKind::NoSuchGiftCard, "There is no such gift card.")
+    Problem::definite(ProblemKind::NoSuchGiftCard, "There is no such gift card.")
 }
 
 fn ready_card(order: &Order, key: &str) -> Result<OrderCard, Problem> {

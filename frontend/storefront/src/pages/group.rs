@@ -43,7 +43,7 @@ impl GroupBooks {
         let results = shop.books.browse.cached_search(chosen.to_request()?, &visit.session.seen).await?.value;
         // Links to a sale outlive it.
         if results.unfiltered == 0 && chosen.cursor.is_none() && !chosen.is_sale() {
-            return Err(Problem::definite(404, ProblemKind::NoSuchItem, "We have no books under this name."));
+            return Err(Problem::definite(ProblemKind::NoSuchItem, "We have no books under this name."));
         }
         let titles = shop.books.browse.found_titles(&results, &visit.session.seen).await;
         Ok(Self { visit, chosen, results, titles })

@@ -58,7 +58,7 @@ struct GuaranteePage {
 
 pub(super) async fn show(shop: Data<Shop>, name: Path<String>, request: HttpRequest) -> PageResult {
     let settings = shop.settings.current();
-    let none = || Problem::definite(404, ProblemKind::NoSuchPage, "The shop has no such page.");
+    let none = || Problem::definite(ProblemKind::NoSuchPage, "The shop has no such page.");
     let texts = visitor::texts(&request);
     if let Some(picture) = settings.guarantee_notice(texts.language).filter(|_| *name == "guarantee") {
         let notice = GuaranteePage {

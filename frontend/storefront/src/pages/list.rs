@@ -160,8 +160,9 @@ pub(super) async fn edit(
         (Link::Read(list), Some(action)) => return give::give(&shop, list, &id, (action, &sent), &request).await,
         (Link::Read(_), None) => {
             let message = "This link gives read-only access to the list.";
-            return Err(PageRefusal::from(Problem::definite(403, ProblemKind::ReadOnlyLink, message))
-                .with_way_back_to_list(&id));
+            return Err(
+                PageRefusal::from(Problem::definite(ProblemKind::ReadOnlyLink, message)).with_way_back_to_list(&id)
+            );
         }
     };
     let session = admitted_to_list(&shop, &request, sent.token.as_deref(), &list.to_string())?;
@@ -193,7 +194,6 @@ pub(super) async fn edit(
 pub(super) fn in_words(error: ListError) -> Problem {
     match error {
         ListError::Objects(ObjectsError::Uncertain) => Problem::uncertain(
-            503,
             ProblemKind::ListUncertain,
             "No response was received. The change may still have been made.",
         ),
@@ -214,7 +214,7 @@ fn json(state: &CounterMap) -> String {
 
 /// Parses the last part of a list's address.
 pub(super) fn linked(shop: &Shop, text: &str) -> Result<Link, Problem> {
-    let unknown = || Problem::definite(404, ProblemKind::NoSuchList, "There is no such list.");
+    let unknown = || Problem::definite(ProblemKind::NoSuchList, "There is no such list.");
     shop.buying.lists.links.open(text).ok_or_else(unknown)
 }
 
@@ -266,7 +266,7 @@ pub(super) async fn add(shop: &Shop, seen: &Seen, what: &str, by: &str) -> Resul
 fn not_there(error: BrowseError) -> Problem {
     match error {
         BrowseError::NoSuchItem(item) => {
-            Problem::definite(422, ProblemKind::NoSuchBookForList, format!("There is no book with the number {item}."))
+            Problem::definite(ProblemKind::NoSuchBookForList, format!("There is no book with the number {item}."))
                 .at("what")
         }
         error @ (BrowseError::Catalogs(_) | BrowseError::Search(_)) => error.into(),

@@ -179,12 +179,9 @@ async fn open(shop: &Shop, session: &Session, form: &ListsForm) -> Result<String
     shop.buying.lists.state(link.list()).await?;
     if let Some(what) = &form.what {
         let Link::Write(id) = link else {
-            return Err(Problem::definite(
-                422,
-                ProblemKind::ReadOnlyLink,
-                "This link gives read-only access to the list.",
-            )
-            .at("list"));
+            return Err(Problem::definite(ProblemKind::ReadOnlyLink, "This link gives read-only access to the list.")
+                .with_status(422)
+                .at("list"));
         };
         let edit = add(shop, &session.seen, what, "").await?;
         shop.buying.lists.edit(id, &[edit]).await?;
@@ -258,7 +255,7 @@ impl ListsPage {
 }
 
 async fn chosen(shop: &Shop, text: &str, session: &Session) -> Result<Chosen, PageRefusal> {
-    let no_book = || Problem::definite(404, ProblemKind::NoSuchItem, "There is no such book.");
+    let no_book = || Problem::definite(ProblemKind::NoSuchItem, "There is no such book.");
     let number: ItemId = text.parse().map_err(|_| no_book())?;
     let found = shop.books.browse.offered_book(number, &session.seen).await?;
     let title = found.value.state().title.value.clone();

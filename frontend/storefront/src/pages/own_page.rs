@@ -88,7 +88,7 @@ pub(super) async fn show(shop: Data<Shop>, address: Path<String>, request: HttpR
         // Another frontend may have saved it a moment ago.
         let site = shop.pages.latest().await?;
         let page = site.page(&id).filter(|page| !page.is_deleted());
-        let page = page.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchPage, "This page was deleted."))?;
+        let page = page.ok_or_else(|| Problem::definite(ProblemKind::NoSuchPage, "This page was deleted."))?;
         return render(&shop, &request, page, &query, true).await.map(no_store);
     }
     match shop.pages.current().find(&address) {

@@ -49,7 +49,7 @@ pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRe
     // A topic whose used copies are all sold still has its link on other pages.
     let is_unknown = listing.books.is_empty() && chosen.cursor.is_none() && spelling.is_none();
     if is_unknown || domain::topic::is_same(&topic, domain::topic::SPECIAL_ORDER) {
-        return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
+        return Err(Problem::definite(ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     listing.more = Some(texts.browse().more_of_topic(domain::topic::name(label)));
     let answer = page(

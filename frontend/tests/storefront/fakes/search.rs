@@ -14,7 +14,7 @@ pub(super) async fn search(
     request: Json<SearchRequest>,
 ) -> Result<HttpResponse, Refusal> {
     if replica.world.behaviour(&replica.name) == ReplicaBehaviour::Builds {
-        return Err(Refusal(Problem::definite(503, ProblemKind::SearchNotReady, "the search index is not ready")));
+        return Err(Refusal(Problem::definite(ProblemKind::SearchNotReady, "the search index is not ready")));
     }
     let ask = IndexRequest::try_from(&*request).map_err(Refusal)?;
     let books = replica.world.shown(&replica.name);

@@ -48,7 +48,7 @@ impl Catalogs {
     ) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
         let mut ready = self.fleet().ready();
         ready.sort_by(|one, other| one.name.cmp(&other.name));
-        let mut failure = Problem::definite(503, ProblemKind::BalancesUnavailable, "a catalog is not responding");
+        let mut failure = Problem::definite(ProblemKind::BalancesUnavailable, "a catalog is not responding");
         // Only the first catalog or its stand-in accepts, unless they share a database.
         for member in ready {
             let answer =

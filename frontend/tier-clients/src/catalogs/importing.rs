@@ -108,8 +108,7 @@ impl Catalogs {
     /// 404 if there is none.
     pub fn named(&self, catalog: &str) -> Result<&Member, Problem> {
         let member = self.fleet().members().iter().find(|member| member.name.as_str() == catalog);
-        member
-            .ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchImport, "There is no such catalog in this shop."))
+        member.ok_or_else(|| Problem::definite(ProblemKind::NoSuchImport, "There is no such catalog in this shop."))
     }
 }
 
@@ -190,7 +189,7 @@ fn to_problem(error: CallError) -> Problem {
         CallError::Refused { problem, .. } => *problem,
         error => {
             let message = "The catalog that has this file is not responding. If it was restarted, the import has ended: send the file again.";
-            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::ImportUnavailable, message) }
+            Problem { definite: error.definite(), ..Problem::uncertain(ProblemKind::ImportUnavailable, message) }
                 .because(error.to_string())
         }
     }
@@ -207,7 +206,7 @@ mod tests {
         let lost = || Err(CallError::TimedOut { to: to(), after_ms: 1 });
         let away = || Err(CallError::Unreachable { to: to(), reason: "why".into() });
         let refused = |status, kind| {
-            Err(CallError::Refused { to: to(), problem: Box::new(Problem::definite(status, kind, "why")) })
+            Err(CallError::Refused { to: to(), problem: Box::new(Problem::definite(kind, "why").with_status(status)) })
         };
         for (answers, expected) in [
             ([Ok(()), refused(500, ProblemKind::Internal)], Ok(())),

@@ -24,8 +24,7 @@ impl Catalogs {
         let replicas = BTreeSet::from([name.to_owned()]);
         let names = self.fleet().members().iter().map(|member| member.name.as_str());
         let at = taker(names, &replicas).and_then(|taker| self.member(taker));
-        let at =
-            at.ok_or_else(|| Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs."))?;
+        let at = at.ok_or_else(|| Problem::definite(ProblemKind::CatalogUnavailable, "This shop has no catalogs."))?;
         let request = RetirementRequest {
             replicas,
             dry_run,
@@ -39,10 +38,7 @@ impl Catalogs {
             Err(CallError::Refused { problem, .. }) => Err(*problem),
             Err(error) => {
                 let detail = format!("{} handles retirements but is not responding: {error}", at.name);
-                Err(Problem {
-                    definite: error.definite(),
-                    ..Problem::uncertain(503, ProblemKind::TakerUnavailable, detail)
-                })
+                Err(Problem { definite: error.definite(), ..Problem::uncertain(ProblemKind::TakerUnavailable, detail) })
             }
         }
     }

@@ -199,7 +199,7 @@ impl Catalogs {
         elsewhere: bool,
         change: impl Fn(Target) -> F,
     ) -> Result<(Member, T), Problem> {
-        let mut answer = Err(Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs."));
+        let mut answer = Err(Problem::definite(ProblemKind::CatalogUnavailable, "This shop has no catalogs."));
         for member in self.ranked(item) {
             let error = match self.router().call(&member, &change).await {
                 Ok(answer) => return Ok(answer),
@@ -239,7 +239,7 @@ impl Catalogs {
         let read: Result<(_, Vec<Option<ItemState>>), _> = self.router().call(member, read).await;
         let unseen = |reason: String| {
             let message = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";
-            Problem::uncertain(503, ProblemKind::SavedButUnreadable, message).because(reason)
+            Problem::uncertain(ProblemKind::SavedButUnreadable, message).because(reason)
         };
         let state = read.map_err(|error| unseen(error.to_string()))?.1.into_iter().flatten().next();
         state.ok_or_else(|| unseen(format!("{} does not have the book that it has just changed", member.name)))
@@ -268,7 +268,7 @@ pub(super) fn to_problem(to: &Member, error: CallError) -> Problem {
             let name = &to.name;
             let message =
                 format!("{name} is not responding. Check the book, or retry with the same key if you sent one.");
-            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, message) }
+            Problem { definite: error.definite(), ..Problem::uncertain(ProblemKind::HomeUnavailable, message) }
                 .because(error.to_string())
         }
     }
@@ -283,7 +283,7 @@ mod tests {
         let to = || "catalogA".parse().expect("a name");
         let refused = |status| CallError::Refused {
             to: to(),
-            problem: Problem::definite(status, ProblemKind::Refused, "no").into(),
+            problem: Problem::definite(ProblemKind::Refused, "no").with_status(status).into(),
         };
         assert!(may_try_another_catalog(&CallError::Unreachable { to: to(), reason: "gone".into() }));
         assert!(may_try_another_catalog(&refused(507)));

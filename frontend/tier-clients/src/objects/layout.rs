@@ -34,7 +34,7 @@ impl Objects {
         let reported = responses.filter_map(|(member, stands)| Some((stands.ok()?.layouts, member.clone())));
         let none = || {
             let message = "No cart replica reports a layout.";
-            Problem::definite(503, ProblemKind::CartReplicasUnavailable, message).because(fleet.summary())
+            Problem::definite(ProblemKind::CartReplicasUnavailable, message).because(fleet.summary())
         };
         reported.max_by_key(|(layouts, _)| layouts.epoch()).ok_or_else(none)
     }
@@ -65,7 +65,7 @@ impl Objects {
             Err(CallError::Refused { problem, .. }) => Err(*problem),
             Err(error) => {
                 let detail = format!("{} was asked to change the layout but is not responding: {error}", at.name);
-                Err(Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::NoAnswer, detail) })
+                Err(Problem { definite: error.definite(), ..Problem::uncertain(ProblemKind::NoAnswer, detail) })
             }
         }
     }

@@ -294,7 +294,7 @@ impl Replicas {
             Merged::Behind(layouts) => Err(self.behind(&layouts)),
             Merged::Refused(reason) => {
                 tracing::warn!(%to, why = reason, "a cart replica rejected an object's state");
-                let problem = Box::new(Problem::definite(422, ProblemKind::Refused, reason));
+                let problem = Box::new(Problem::definite(ProblemKind::Refused, reason).with_status(422));
                 Err(CallError::Refused { to: to.clone(), problem }.into())
             }
         }

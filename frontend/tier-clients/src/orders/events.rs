@@ -114,7 +114,7 @@ impl Orders {
                 Err(error) if error.definite() => continue,
                 Err(error) => {
                     let detail = "No response was received. Check the order: the change may have been made.";
-                    Problem::uncertain(503, ProblemKind::NoAnswer, detail).because(error.to_string())
+                    Problem::uncertain(ProblemKind::NoAnswer, detail).because(error.to_string())
                 }
             };
             // An uncertain result takes precedence over later refusals.

@@ -46,8 +46,8 @@ pub(crate) async fn download(Seller(desk): Seller) -> PageResult {
     if let Some(omission) = omissions.first() {
         let is_temporary = matches!(omission.cause, OmissionCause::Unavailable | OmissionCause::NoAddress);
         let detail = format!("{}: {}", omission.number.short(), omission.explain(desk.texts));
-        let (status, kind) = if is_temporary { (503, ProblemKind::NotNow) } else { (409, ProblemKind::StepNotAllowed) };
-        return Err(Problem::definite(status, kind, detail).into());
+        let kind = if is_temporary { ProblemKind::NotNow } else { ProblemKind::StepNotAllowed };
+        return Err(Problem::definite(kind, detail).into());
     }
     let rows = orders.iter().filter_map(|listed| row(listed, &desk.shop.currency));
     let table: String = std::iter::once(Dialect::Comma.row(COLUMNS)).chain(rows).collect();

@@ -82,7 +82,6 @@ impl Carts {
         found.ok_or_else(|| {
             let shown: String = title.chars().filter(|letter| !letter.is_control()).take(100).collect();
             CartError::Book(Problem::definite(
-                404,
                 ProblemKind::NoSuchTitle,
                 format!("The shop has no book called {shown}."),
             ))
@@ -194,14 +193,14 @@ fn check_stock(book: &Book) -> Result<(), CartError> {
         return Ok(());
     }
     let message = format!("No unit of {} is left.", book.state().title.value);
-    Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, message)))
+    Err(CartError::Book(Problem::definite(ProblemKind::SoldOut, message).with_status(409)))
 }
 
 fn named(cart: Cart) -> Result<Vec<InCart>, CartError> {
     let named = cart.lines.into_iter().map(|line| {
         let book = line.book.ok_or_else(|| {
             let message = "The catalog is temporarily unavailable. Try again in a moment.";
-            CartError::Book(Problem::definite(503, ProblemKind::CatalogUnavailable, message))
+            CartError::Book(Problem::definite(ProblemKind::CatalogUnavailable, message))
         })?;
         let price = Money::from_cents(book.price_cents.into()).unwrap_or_default();
         Ok(InCart { name: book.title, price, category: book.topic.unwrap_or_default(), qty: line.quantity })

@@ -55,15 +55,13 @@ impl From<CheckoutError> for Problem {
         match error {
             CheckoutError::Cart(error) => error.into(),
             CheckoutError::Empty => {
-                Self::definite(409, ProblemKind::CartEmpty, "The cart is empty: there is nothing to buy.")
+                Self::definite(ProblemKind::CartEmpty, "The cart is empty: there is nothing to buy.")
             }
             CheckoutError::NotAsSeen => Self::definite(
-                409,
                 ProblemKind::CartChanged,
                 "The cart's contents or total have changed: nothing was bought.",
             ),
             CheckoutError::Unsure => Self::uncertain(
-                503,
                 ProblemKind::CheckoutUncertain,
                 "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
             ),

@@ -105,7 +105,7 @@ impl Checkout {
         };
         let refusal = |reason: &str| {
             let detail = format!("{reason}: nothing was bought. Choose another way to pay.");
-            Err(Problem::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
+            Err(Problem::definite(ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
         };
         let lines = self.quote_for(lines, Some(recipient), seen).await;
         let due_cents = lines.map(|lines| recipient.left_to_pay(amounts(recipient, &lines).total_cents()));

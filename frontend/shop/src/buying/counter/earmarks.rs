@@ -81,7 +81,6 @@ impl Counter {
         let surplus = copies.saturating_sub(put_aside);
         if delivered == 0 && order.missing_units(item) > 0 {
             return Err(Problem::definite(
-                422,
                 ProblemKind::KeyReused,
                 "These copies have already been recorded for someone else.",
             ));

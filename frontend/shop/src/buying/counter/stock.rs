@@ -120,7 +120,7 @@ impl Counter {
         match self.inventory.promise(item, promised, Some(delivered.into()), undo_key(key, item), by).await? {
             CountOutcome::Booked(_) | CountOutcome::Repeated => Ok(()),
             CountOutcome::Outdated => {
-                Err(Problem::definite(409, ProblemKind::CountOutdated, "Copies have come or gone since this delivery."))
+                Err(Problem::definite(ProblemKind::CountOutdated, "Copies have come or gone since this delivery."))
             }
             CountOutcome::Failed(problem) => Err(*problem),
         }
@@ -156,7 +156,7 @@ impl Counter {
         let in_time = |(&item, &copies): (&ItemId, &u32)| async move {
             if began.elapsed() > TIME_LIMIT {
                 let detail = "There was no time left for this title. Send the same request again.";
-                return (item, Err(Problem::definite(503, ProblemKind::Busy, detail)));
+                return (item, Err(Problem::definite(ProblemKind::Busy, detail)));
             }
             (item, change(item, copies).await)
         };

@@ -6,19 +6,17 @@ use serde_json::{Value, json};
 use web::openapi::{Described, ErrorRow, V1, json_body_of};
 
 const EMAIL: &str = "ada@example.org";
-const BROKEN: ErrorRow = (400, ProblemKind::BrokenJson, "The body is not JSON.");
-const WRONG: ErrorRow = (401, ProblemKind::WrongPassword, "The email address or password is incorrect.");
+const BROKEN: ErrorRow = (ProblemKind::BrokenJson, "The body is not JSON.");
+const WRONG: ErrorRow = (ProblemKind::WrongPassword, "The email address or password is incorrect.");
 const OTHER_SITE: ErrorRow =
-    (403, ProblemKind::CrossSite, "The request was made by another site. It must come from one of this shop's pages.");
-const NO_ACCOUNTS: ErrorRow = (404, ProblemKind::NoAccounts, "This shop has no accounts; customers buy as guests.");
-const TOO_LARGE: ErrorRow = (413, ProblemKind::TooLarge, "The body is larger than this route allows.");
-const UNREADABLE: ErrorRow =
-    (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
-const INVALID: ErrorRow = (422, ProblemKind::Invalid, "password: a password must have 8 to 200 characters.");
+    (ProblemKind::CrossSite, "The request was made by another site. It must come from one of this shop's pages.");
+const NO_ACCOUNTS: ErrorRow = (ProblemKind::NoAccounts, "This shop has no accounts; customers buy as guests.");
+const TOO_LARGE: ErrorRow = (ProblemKind::TooLarge, "The body is larger than this route allows.");
+const UNREADABLE: ErrorRow = (ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
+const INVALID: ErrorRow = (ProblemKind::Invalid, "password: a password must have 8 to 200 characters.");
 const TOO_OFTEN: ErrorRow =
-    (429, ProblemKind::RateLimited, "There have been too many attempts; nothing was done. Try again in 10 s.");
+    (ProblemKind::RateLimited, "There have been too many attempts; nothing was done. Try again in 10 s.");
 const NO_QUORUM: ErrorRow = (
-    503,
     ProblemKind::AccountsUnavailable,
     "Accounts are unavailable at the moment; nothing was done. Try again in a moment.",
 );
@@ -45,7 +43,7 @@ pub(in crate::api) fn sign_up() -> Described {
         BROKEN,
         OTHER_SITE,
         NO_ACCOUNTS,
-        (409, ProblemKind::AccountExists, "An account with this email address already exists."),
+        (ProblemKind::AccountExists, "An account with this email address already exists."),
         TOO_LARGE,
         UNREADABLE,
         INVALID,

@@ -35,20 +35,19 @@ fn with_quantity(quantity: impl Into<RefOr<Schema>>) -> ObjectBuilder {
 }
 
 const CART_ACCESS: &str = "The cart belongs to the session. The first change sets the session's cookie.";
-const NO_ITEM: ErrorRow = (404, ProblemKind::NotInCart, "Item 44 is not in the cart.");
-const TOO_LARGE: ErrorRow = (413, ProblemKind::TooLarge, "The body is larger than this route allows.");
+const NO_ITEM: ErrorRow = (ProblemKind::NotInCart, "Item 44 is not in the cart.");
+const TOO_LARGE: ErrorRow = (ProblemKind::TooLarge, "The body is larger than this route allows.");
 const UNREADABLE: ErrorRow =
-    (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded.");
-const BROKEN: ErrorRow = (400, ProblemKind::BrokenJson, "The body is not JSON.");
+    (ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded.");
+const BROKEN: ErrorRow = (ProblemKind::BrokenJson, "The body is not JSON.");
 const OTHER_SITE: ErrorRow =
-    (403, ProblemKind::CrossSite, "The request was made by another site. It must come from one of this shop's pages.");
-const TOO_MUCH: ErrorRow = (409, ProblemKind::CartFull, "A cart holds at most 100 of one book.");
-const WRONG: ErrorRow =
-    (422, ProblemKind::Invalid, "quantity is wrong: a quantity must be a whole number from 1 to 100.");
+    (ProblemKind::CrossSite, "The request was made by another site. It must come from one of this shop's pages.");
+const TOO_MUCH: ErrorRow = (ProblemKind::CartFull, "A cart holds at most 100 of one book.");
+const WRONG: ErrorRow = (ProblemKind::Invalid, "quantity is wrong: a quantity must be a whole number from 1 to 100.");
 
 pub(in crate::api) fn show() -> Described {
     Described::new(V1, "cart", "Show the cart", CART_ACCESS).answers(200, "The cart.", &cart()).refuses(&[
-        (404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
+        (ProblemKind::NoCarts, "This shop has no carts and no lists."),
         TOO_LARGE,
         WRONG,
         NO_CARTS,
@@ -68,7 +67,7 @@ pub(in crate::api) fn add() -> Described {
         .refuses(&[
             BROKEN,
             OTHER_SITE,
-            (404, ProblemKind::NoSuchItem, "Item with id 99 not found in the catalog server."),
+            (ProblemKind::NoSuchItem, "Item with id 99 not found in the catalog server."),
             TOO_MUCH,
             TOO_LARGE,
             UNREADABLE,
@@ -111,12 +110,11 @@ pub(in crate::api) fn check_out() -> Described {
         "The customer's details (optional).",
     ))
     .answers(201, "Bought. Keep `uuid` secret: it gives access to the order.", &delivered())
-    .refuses(&[BROKEN, OTHER_SITE, (404, ProblemKind::NoCarts, "This shop has no carts and no lists.")])
-    .refuses(&[(401, ProblemKind::MissingToken, crate::anonymous::CLOSED)])
+    .refuses(&[BROKEN, OTHER_SITE, (ProblemKind::NoCarts, "This shop has no carts and no lists.")])
+    .refuses(&[(ProblemKind::MissingToken, crate::anonymous::CLOSED)])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1))]))
     .refuses(&[TOO_LARGE, UNREADABLE, WRONG, TOO_OFTEN])
     .refuses_as(Problem::uncertain(
-        503,
         ProblemKind::CheckoutUncertain,
         "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
     ))

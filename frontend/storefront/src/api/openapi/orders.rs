@@ -110,22 +110,17 @@ pub(in crate::api) fn create() -> Described {
     .takes_body(json_body(&example_new_order(), "The books and their quantities."))
     .answers(201, "Bought. Keep `uuid` secret: it gives access to the order.", &delivered())
     .refuses(&[
-        (400, ProblemKind::Missing, "lines[0].quantity is missing."),
-        (401, ProblemKind::NotSignedIn, "This session ended because the password was changed. Nothing was bought."),
-        (
-            403,
-            ProblemKind::CrossSite,
-            "The request was made by another site. It must come from one of this shop's pages.",
-        ),
+        (ProblemKind::Missing, "lines[0].quantity is missing."),
+        (ProblemKind::NotSignedIn, "This session ended because the password was changed. Nothing was bought."),
+        (ProblemKind::CrossSite, "The request was made by another site. It must come from one of this shop's pages."),
     ])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1)), short(4_294_967_000, None)]))
     .refuses(&[
-        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-        (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
-        (422, ProblemKind::Invalid, "lines: an order must list each item only once."),
+        (ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
+        (ProblemKind::Invalid, "lines: an order must list each item only once."),
         super::v1::TOO_OFTEN,
         (
-            503,
             ProblemKind::HeldElsewhere,
             "The item with id 1 is held by catalogB, which is not responding; try again in a moment",
         ),
@@ -150,13 +145,9 @@ pub(in crate::api) fn list() -> Described {
     ])
     .answers(200, "The orders.", &Orders { orders: vec![order()], next: Some(next.clone()) })
     .refuses(&[
-        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-        (422, ProblemKind::Invalid, "limit is wrong: a limit must be a whole number from 1 to 1000."),
-        (
-            503,
-            ProblemKind::OrdersUnavailable,
-            "Orders can't be shown at the moment. Yours is safe; try again in a moment.",
-        ),
+        (ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (ProblemKind::Invalid, "limit is wrong: a limit must be a whole number from 1 to 1000."),
+        (ProblemKind::OrdersUnavailable, "Orders can't be shown at the moment. Yours is safe; try again in a moment."),
     ])
 }
 
@@ -173,10 +164,8 @@ pub(in crate::api) fn show() -> Described {
     .takes([id("The `uuid` of the order.", &order().uuid.to_string())])
     .answers(200, "The order.", &delivered())
     .refuses(&[
-        (404, ProblemKind::NoSuchOrder, "There is no order at this link."),
-        (
-            503,
-            ProblemKind::OrdersUnavailable,
+        (ProblemKind::NoSuchOrder, "There is no order at this link."),
+        (ProblemKind::OrdersUnavailable,
             "Orders can't be shown at the moment. Yours is safe; try again in a moment.",
         ),
     ])

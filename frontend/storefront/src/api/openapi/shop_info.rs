@@ -38,5 +38,5 @@ pub(in crate::api) fn show() -> Described {
         "The shop's address, opening hours, delivery countries and payment methods.",
     )
     .answers(200, "The shop.", &shop)
-    .refuses(&[(413, ProblemKind::TooLarge, "The body is larger than this route allows.")])
+    .refuses(&[(ProblemKind::TooLarge, "The body is larger than this route allows.")])
 }

@@ -70,12 +70,11 @@ pub(in crate::api) fn suggestions() -> Described {
 }
 
 const SEARCH_REFUSALS: [ErrorRow; 5] = [
-    (400, ProblemKind::Missing, "q is missing: send the text to search for."),
-    (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-    (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
-    (422, ProblemKind::Invalid, "q is wrong: that is more than 32 words: try a shorter search."),
+    (ProblemKind::Missing, "q is missing: send the text to search for."),
+    (ProblemKind::TooLarge, "The body is larger than this route allows."),
+    (ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
+    (ProblemKind::Invalid, "q is wrong: that is more than 32 words: try a shorter search."),
     (
-        503,
         ProblemKind::SearchNotReady,
         "the search index is not ready: 42 % of the books have been indexed; try again in a moment",
     ),
@@ -127,11 +126,11 @@ pub(in crate::api) fn books() -> Described {
     ])
     .answers(200, "The books.", &found())
     .refuses(&[
-        (400, ProblemKind::BrokenJson, "The body is not JSON."),
-        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-        (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
-        (422, ProblemKind::Invalid, "limit is wrong: a limit must be a whole number from 1 to 1000."),
-        (503, ProblemKind::CatalogUnavailable, "The catalog is temporarily unavailable. Try again in a moment."),
+        (ProblemKind::BrokenJson, "The body is not JSON."),
+        (ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
+        (ProblemKind::Invalid, "limit is wrong: a limit must be a whole number from 1 to 1000."),
+        (ProblemKind::CatalogUnavailable, "The catalog is temporarily unavailable. Try again in a moment."),
     ])
 }
 
@@ -140,18 +139,17 @@ pub(in crate::api) fn book() -> Described {
         .takes([part("id", reference::<ItemId>(), "The book's id.", 44)])
         .answers(200, "The book.", &novel())
         .refuses(&[
-            (404, ProblemKind::NoSuchItem, "Item with id 99 not found in the catalog server."),
-            (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-            (422, ProblemKind::Invalid, "id is wrong: an item's id must be a whole number from 0 to 4294967295."),
-            (503, ProblemKind::CatalogUnavailable, "The catalog is temporarily unavailable. Try again in a moment."),
+            (ProblemKind::NoSuchItem, "Item with id 99 not found in the catalog server."),
+            (ProblemKind::TooLarge, "The body is larger than this route allows."),
+            (ProblemKind::Invalid, "id is wrong: an item's id must be a whole number from 0 to 4294967295."),
+            (ProblemKind::CatalogUnavailable, "The catalog is temporarily unavailable. Try again in a moment."),
         ])
 }
 
 const LIST: &str = "7d0c1f7e-9d0f-4b51-9a36-0c9b2f4f5a11";
 pub(super) const TOO_OFTEN: ErrorRow =
-    (429, ProblemKind::RateLimited, "There have been too many attempts; nothing was done. Try again in 1 s.");
+    (ProblemKind::RateLimited, "There have been too many attempts; nothing was done. Try again in 1 s.");
 pub(super) const NO_CARTS: ErrorRow = (
-    503,
     ProblemKind::CartReplicasUnavailable,
     "Carts and lists are temporarily unavailable. Nothing was changed. Try again in a moment.",
 );
@@ -192,8 +190,8 @@ pub(in crate::api) fn make_list() -> Described {
     )
     .answers(201, "The list.", &written())
     .refuses(&[
-        (404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
-        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (ProblemKind::NoCarts, "This shop has no carts and no lists."),
+        (ProblemKind::TooLarge, "The body is larger than this route allows."),
         TOO_OFTEN,
         NO_CARTS,
     ])
@@ -205,12 +203,11 @@ pub(in crate::api) fn show_list() -> Described {
         .answers(200, "The list.", &List { object: on_the_list(), context: seen() })
         .refuses(&[
             (
-                404,
                 ProblemKind::NoSuchList,
                 "There is no such list. It may have been deleted, or its replicas may not be responding.",
             ),
-            (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-            (422, ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
+            (ProblemKind::TooLarge, "The body is larger than this route allows."),
+            (ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
             NO_CARTS,
         ])
 }
@@ -226,12 +223,11 @@ pub(in crate::api) fn delete_list() -> Described {
     .answers(200, "Deleted, now or earlier.", &ListDeleted { id: written().id, acks: 2 })
     .refuses(&[
         (
-            404,
             ProblemKind::NoSuchList,
             "There is no such list. It may have been deleted, or its replicas may not be responding.",
         ),
-        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-        (422, ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
+        (ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
         NO_CARTS,
     ])
 }
@@ -250,11 +246,11 @@ pub(in crate::api) fn put_list() -> Described {
     .takes_body(json_body(&ListPut { context: Some(seen()), object: on_the_list() }, "The new content of the list."))
     .answers(200, "Written.", &written())
     .refuses(&[
-        (400, ProblemKind::BrokenJson, "The body is not JSON."),
-        (404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
-        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-        (415, ProblemKind::WrongMediaType, "Send the body as application/json."),
-        (422, ProblemKind::Invalid, "count: must be a whole number from 1 to 100"),
+        (ProblemKind::BrokenJson, "The body is not JSON."),
+        (ProblemKind::NoCarts, "This shop has no carts and no lists."),
+        (ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (ProblemKind::WrongMediaType, "Send the body as application/json."),
+        (ProblemKind::Invalid, "count: must be a whole number from 1 to 100"),
         TOO_OFTEN,
         NO_CARTS,
     ])
@@ -277,15 +273,14 @@ pub(in crate::api) fn sync_list() -> Described {
     .takes_body(json_body(&request, "The version of the copy, and its changes."))
     .answers(200, "The changes missing from the client's copy.", &synced)
     .refuses(&[
-        (400, ProblemKind::BrokenJson, "The body is not JSON."),
+        (ProblemKind::BrokenJson, "The body is not JSON."),
         (
-            404,
             ProblemKind::NoSuchList,
             "There is no such list. It may have been deleted, or its replicas may not be responding.",
         ),
-        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-        (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
-        (422, ProblemKind::Invalid, "delta: contains edits by other actors"),
+        (ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
+        (ProblemKind::Invalid, "delta: contains edits by other actors"),
         TOO_OFTEN,
         NO_CARTS,
     ])

@@ -57,7 +57,7 @@ async fn create_order(
     // The purchase must not continue as a guest's: the order's id depends on the customer, so a retry as another guest would
     // create a second order.
     if !shop.people.accounts.session_is_valid_or_unknown(session.as_ref().and_then(Session::member)).await {
-        return Err(Problem::definite(401, ProblemKind::NotSignedIn, SESSION_ENDED));
+        return Err(Problem::definite(ProblemKind::NotSignedIn, SESSION_ENDED));
     }
     let buyer = session.as_ref().map_or_default(Session::buyer);
     let mut unseen = Seen::default();
@@ -133,7 +133,7 @@ pub(super) async fn add_cards(
         return Err(Problem::invalid("gift_cards", format!("An order takes at most {MAX_CARDS} gift cards.")));
     }
     let needs_customer =
-        || Problem::definite(409, ProblemKind::GiftCardRefused, "A gift card needs a customer: nothing was bought.");
+        || Problem::definite(ProblemKind::GiftCardRefused, "A gift card needs a customer: nothing was bought.");
     let recipient = recipient.ok_or_else(|| needs_customer().at("gift_cards"))?;
     let mut cards = Vec::new();
     for code in codes {
@@ -155,8 +155,7 @@ pub(super) async fn grant_code(
     lines: &[Line],
     seen: &Seen,
 ) -> Result<(), Problem> {
-    let needs_customer =
-        || Problem::definite(409, ProblemKind::CodeRefused, "A code needs a customer: nothing was bought.");
+    let needs_customer = || Problem::definite(ProblemKind::CodeRefused, "A code needs a customer: nothing was bought.");
     let recipient = recipient.ok_or_else(|| needs_customer().at("discount_code"))?;
     let discount = shop.buying.codes.discount(code, visitor::guesser(request).await, &shop.pages).await?;
     for line in lines {
