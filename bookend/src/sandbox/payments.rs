@@ -17,7 +17,7 @@ pub(super) async fn set_up(shop: &Shop, origin: &str) -> Result<(), Fatal> {
     let secrets = Secrets::open(shop.paths.root()).map_err(failed)?;
     let client = user_agent::client().timeout(TIMEOUT).build().map_err(failed)?;
     let began = Instant::now();
-    while let Err(error) = save_settings(&client, origin, secrets.token.expose()).await {
+    while let Err(error) = save_settings(&client, origin, secrets.operator.expose()).await {
         if began.elapsed() > TIMEOUT {
             return Err(Fatal::Failed(format!("online payment could not be set up ({error}): try again")));
         }
