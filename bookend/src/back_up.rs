@@ -322,8 +322,8 @@ impl Attempt {
     fn reject_lost_folder(&self) -> Result<(), Fatal> {
         let path = self.directory.path();
         let is_lost = match self.status.status() {
-            // An earlier version has recorded no folder. Unless it used the default one, it was this.
-            BackupStatus { folder: None, other_folder: None, last: Some(_), .. } => {
+            // Unless the backups went to the default folder, they went to this one.
+            status if crate::old_formats::has_unrecorded_folder(status) => {
                 self.is_backup_dir() && !path.exists() && !self.shop.paths.backups().exists()
             }
             BackupStatus { folder: Some(folder), .. } if self.is_backup_dir() => folder.is_gone_from(path),

@@ -23,6 +23,7 @@ mod machine_files;
 mod machines;
 mod names;
 mod offsite_copy;
+mod old_formats;
 mod opener;
 mod opening_stock;
 mod order_copies;

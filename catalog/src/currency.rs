@@ -1,7 +1,7 @@
 //! The currency of the shop. Each catalog stores it, and shows it in `/readyz`, where its peers and the frontends read it.
 //!
-//! Orders have no currency of their own, so `SHOP_CURRENCY` can choose one only until the first sale. Data of earlier versions
-//! has sales but no currency: it adopts the first one that is named. A choice at the desk outranks that variable; the frontend
+//! Orders have no currency of their own, so `SHOP_CURRENCY` can choose one only until the first sale. A catalog that has stored none
+//! adopts the first one that is named. A choice at the desk outranks that variable; the frontend
 //! decides whether one is still possible.
 
 use crate::peers::Peers;

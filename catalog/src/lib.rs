@@ -19,6 +19,7 @@ mod handover;
 mod http;
 mod imports;
 mod loader;
+mod old_formats;
 mod peers;
 mod restored;
 mod retirement;

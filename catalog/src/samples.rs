@@ -1,7 +1,8 @@
 //! The sample books of a new shop, and how they are told from the shop's own.
 //!
-//! No stored field marks them, so they are also recognised in the data of earlier versions.
+//! No stored field marks them: they are compared with the default opening stock.
 
+use crate::old_formats::is_former_sample_title;
 use crate::store::Store;
 use book_files::{Books, ReadOptions};
 use domain::{ItemId, ItemState};
@@ -19,20 +20,12 @@ static SAMPLES: LazyLock<BTreeMap<ItemId, Fields>> = LazyLock::new(|| {
     books.filter_map(|book| Some((book.id?, book.fields))).collect()
 });
 
-/// The titles that some samples have in shops which were opened with an earlier release.
-const FORMER_TITLES: [(u32, &str); 4] = [
-    (401, "Le Mystère de la chambre jaune"),
-    (402, "Das Kapital"),
-    (403, "Souvenirs entomologiques"),
-    (404, "Faust: Eine Tragödie"),
-];
-
 /// Whether a book is a sample. One with an ISBN, an SKU, or another title or author is the shop's own. Prices and stock do not
 /// count, because people change them to try the shop.
 fn is_sample(book: &ItemState) -> bool {
     let is_unchanged = |sample: &Fields| {
         let title = &book.title.value;
-        (sample.title.as_ref() == Some(title) || FORMER_TITLES.contains(&(book.id.0, title)))
+        (sample.title.as_ref() == Some(title) || is_former_sample_title(book.id, title))
             && sample.authors.as_deref().unwrap_or_default() == book.authors.value
     };
     book.isbn.value.is_none() && book.sku.value.is_empty() && SAMPLES.get(&book.id).is_some_and(is_unchanged)

@@ -31,7 +31,7 @@ pub(super) struct SentChain {
     pub(super) sent: ChangeCursors,
     /// Up to these, only carts have changed since.
     pub(super) examined: ChangeCursors,
-    /// The size of all its files; `None` in a record of version 0.5.0.
+    /// The size of all its files, if it was recorded.
     #[serde(default)]
     bytes: Option<u64>,
     /// When the record was last compared with the bucket.

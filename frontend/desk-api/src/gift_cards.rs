@@ -96,7 +96,7 @@ pub(crate) struct GiftCardPayment {
     #[serde(deserialize_with = "whole")]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     amount_cents: u32,
-    /// Has no effect, because every refusal is final. Tills that follow the manual of release 0.7 send it.
+    /// Has no effect, because every refusal is final. A till may send it all the same.
     #[serde(default, rename = "final_refusal")]
     #[schema(ignore)]
     _final_refusal: bool,

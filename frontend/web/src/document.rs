@@ -35,7 +35,7 @@ struct DocumentPage<'a> {
     order: &'a str,
 }
 
-/// The page of a document of format 2.
+/// The page of a document that is stored as plain text.
 #[derive(Template)]
 #[template(path = "pages/plain_document.html")]
 struct PlainDocumentPage<'a> {

@@ -71,12 +71,8 @@ impl ListTraces {
                  again: bookend catalog import FILE --supplier {name:?}"
             ));
         }
-        // The imports of release 0.4.0 left no traces.
-        if self.imported_ms.is_empty() && !untraced.is_empty() {
-            warnings.push(format!(
-                "Backups don't contain suppliers' lists. If you had a list from {}, import the full list again.",
-                untraced.join(" or ")
-            ));
+        if self.imported_ms.is_empty() {
+            warnings.extend(crate::old_formats::untraced_lists_warning(&untraced));
         }
         Ok(warnings)
     }
