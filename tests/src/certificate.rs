@@ -4,7 +4,7 @@ use cluster::CertificateFiles;
 use rcgen::{CertificateParams, KeyPair, date_time_ymd};
 use std::fs;
 use std::ops::Range;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, UNIX_EPOCH};
 use tempfile::TempDir;
 
 /// A self-signed certificate for `shop.example` and its key, in a directory of their own.
@@ -26,7 +26,7 @@ impl ShopCertificate {
 
     /// Replaces both files with a certificate that is valid in these days from now. Returns its end in Unix milliseconds.
     pub fn renew(&self, days: Range<i64>) -> u64 {
-        let now = SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970").as_secs();
+        let now = UNIX_EPOCH.elapsed().expect("it is after 1970").as_secs();
         let [starts, ends] = [days.start, days.end].map(|days| now.saturating_add_signed(days * 86_400));
         let mut params = CertificateParams::new(["shop.example".to_owned()]).expect("a name");
         params.not_before = date_time_ymd(1970, 1, 1) + Duration::from_secs(starts);

@@ -29,3 +29,9 @@ pub async fn wait_until<T>(deadline: Duration, what: &str, mut probe: impl Async
         }
     }
 }
+
+/// Returns the machine's time of day.
+#[expect(clippy::disallowed_methods, reason = "a test has no shop whose clock it could watch")]
+pub fn now() -> std::time::SystemTime {
+    std::time::SystemTime::now()
+}

@@ -11,6 +11,7 @@ pub(crate) struct Clock {
 
 impl Clock {
     /// Returns the time in Unix milliseconds.
+    #[expect(clippy::disallowed_methods, reason = "the double shares no code with the shop")]
     pub(crate) fn now_ms(&self) -> u64 {
         let real = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         milliseconds(real).saturating_add(self.lead_ms.load(Ordering::SeqCst))

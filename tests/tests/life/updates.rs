@@ -5,7 +5,7 @@ use crate::shop_backups::{add_to_env_cfg, names_in};
 use crate::{buys, buys_the_rest, passes_its_checks, refused, shares, shop_with, stock};
 use actix_web::{App, HttpResponse, HttpServer, middleware, web};
 use std::fs::{self, File};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 use tests::commands::{RECIPIENT, beside, done, output_text};
 use tests::counter::wait_for_stock;
 use tests::desk::{at_desk, saves_backup_key};
@@ -174,7 +174,7 @@ async fn the_backup_of_an_update_is_encrypted_and_expires() {
     assert!(fs::read(&backup).expect("read").starts_with(b"age-encryption.org/"));
     for (days, status) in [(13, 1), (15, 2)] {
         File::open(&backup)
-            .and_then(|file| file.set_modified(SystemTime::now() - Duration::from_hours(24 * days)))
+            .and_then(|file| file.set_modified(tests::now() - Duration::from_hours(24 * days)))
             .expect("written");
         bookend.run("up", 0).await;
         bookend.run("rollback", status).await;
@@ -221,7 +221,7 @@ async fn a_replica_that_starts_alone_backs_up_before_it_migrates() {
     let [catalog, order, cart] = &backups;
     done(&shop, "order", &["restore", "--name", "orderA", "--replace", &order.to_string_lossy()]).await;
 
-    let long_ago = SystemTime::now() - Duration::from_hours(24 * 15);
+    let long_ago = tests::now() - Duration::from_hours(24 * 15);
     File::open(cart).and_then(|file| file.set_modified(long_ago)).expect("written");
     shop.opens().await;
     let is_gone = async || (!cart.exists()).then_some(()).ok_or_else(String::new);

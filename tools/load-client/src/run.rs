@@ -85,6 +85,7 @@ pub async fn run(
 }
 
 /// Returns the current time in Unix milliseconds.
+#[expect(clippy::disallowed_methods, reason = "a run only records when it began")]
 pub fn now_ms() -> u64 {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     u64::try_from(now.as_millis()).unwrap_or(u64::MAX)

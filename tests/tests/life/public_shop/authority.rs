@@ -94,7 +94,7 @@ impl Authority {
             let start = if is_first && *is_due.borrow() {
                 SystemTime::UNIX_EPOCH
             } else {
-                SystemTime::now() + Duration::from_hours(24)
+                tests::now() + Duration::from_hours(24)
             };
             let [start, end] = [start, start + Duration::from_secs(1)]
                 .map(|time| format!("{:.0}", Timestamp::try_from(time).expect("a time")));
