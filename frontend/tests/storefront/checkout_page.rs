@@ -61,10 +61,12 @@ async fn a_guest_finds_the_order_by_its_number_in_any_browser() {
         ("mine", "ada@example.org", 422, "order number, such as B17"),
         ("196", "ada", 422, "Enter an email address"),
     ] {
-        let answer = other.posts_as_it_is("/orders", &[("number", number), ("email", email)]).await;
+        let answer =
+            other.posts_as_it_is("/orders", &[("number", number), ("email", email), ("name", "Ann Lee")]).await;
         assert_eq!((answer.status, answer.body.contains(words)), (status, true), "{number} {email}: {answer:?}");
     }
-    let found = other.posts_as_it_is("/orders", &[("number", "196"), ("email", "ADA@example.org")]).await;
+    let found =
+        other.posts_as_it_is("/orders", &[("number", "196"), ("email", "ADA@example.org"), ("name", "Ann Lee")]).await;
     assert_eq!((found.status, found.header("location")), (303, order));
     for _ in 0..10 {
         other.posts_as_it_is("/orders", &[("number", "1"), ("email", "ada@example.org")]).await;

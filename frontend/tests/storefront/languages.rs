@@ -59,7 +59,7 @@ fn is_data(text: &str) -> bool {
     });
     of_books
         || text.contains("For Ada")
-        || text.contains("ada@example.org")
+        || ["ada@example.org", "ann@example.org", "Ann Lee"].iter().any(|detail| text.contains(detail))
         || text.starts_with('{')
         || ["xen · Bookend", "zzz · Bookend"].contains(&text)
 }

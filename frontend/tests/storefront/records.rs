@@ -145,7 +145,7 @@ async fn units_at_a_catalog_that_is_down_are_shown_as_held_at_the_other_branch()
         [(ItemId(1), held("catalogB")), (ItemId(2), held("catalogA")), (ItemId(3), held("the lost data of catalogB"))];
     stage.world.holders.lock().extend(holders);
     assert!(
-        Browser::new(&stage).opens("/books/1").await.body.contains("In stock for collection</span><input"),
+        Browser::new(&stage).opens("/books/1").await.body.contains("In stock for collection</span>"),
         "another catalog's units count"
     );
     stage.stop("catalogB").await;

@@ -85,7 +85,7 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
     let on_hold = place(&[(2, 1)], Some(recipient("Nora Notreal", "in-advance", address("10115", "DE")))).await;
     let anonymous = place(&[(3, 1)], None).await;
     let sent = place(&[(1, 1)], Some(recipient("Sam Sample", "invoice", address("10115", "DE")))).await;
-    service.submits(&format!("{}/record", collected.desk), &[("what", "paid"), ("cents", "1000")]).await;
+    service.submits(&format!("{}/bookings", collected.desk), &tests::trade::payment("10")).await;
     for (order, to) in [(&collected, "packed"), (&collected, "shipped"), (&sent, "packed")] {
         order.advance(&service, to).await;
     }

@@ -61,7 +61,7 @@ async fn long_lists_begin_with_the_oldest_orders_and_lead_to_the_rest() {
     for query in ["", "state=placed", "tab=to-pack"] {
         let table = desk.opens(&format!("/desk/orders.csv?{query}")).await.text;
         let mut in_table: Vec<u64> = table.lines().filter_map(|row| row.split(',').nth(9)?.parse().ok()).collect();
-        assert_eq!(in_table[0], numbers[if query == "tab=to-pack" { 0 } else { 511 }], "{query}");
+        assert_eq!(in_table[0], numbers[if query.is_empty() { 511 } else { 0 }], "{query}");
         in_table.sort_unstable();
         assert_eq!(in_table, numbers, "{query}");
     }

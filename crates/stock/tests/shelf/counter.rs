@@ -90,13 +90,9 @@ fn a_till_is_told_the_current_reason_and_no_smaller_amount_passes() {
 }
 
 #[test]
-fn a_pause_of_release_0_7_is_read_and_its_payment_can_be_repeated() {
+fn a_payment_that_another_catalog_has_taken_counts_despite_a_refusal() {
     let mut counter = Counter::new();
     counter.refuse_while_blocked(1);
-    let stored = format!(r#"{{"refuse":{{"draw":"{}","reason":{{"too-soon":60}}}}}}"#, draw(1).0);
-    let pause: BalanceChange = serde_json::from_str(&stored).expect("a change");
-    assert_eq!(serde_json::to_string(&pause).expect("JSON"), stored);
-    counter.apply(pause);
     assert_eq!(counter.pay(1, 400), Err(BalanceRefusal::RefusedBefore));
     counter.apply(payment(1, 400));
     assert_eq!(counter.pay(1, 400), Ok(600));

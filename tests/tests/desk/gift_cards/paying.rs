@@ -154,7 +154,10 @@ async fn a_return_becomes_store_credit_once() {
     assert_eq!(reported_amounts(service).await, ["0.00 19.99 0.00 0.00 0.00 0.00 19.99"]);
 
     // A mistake can be undone only while nothing is spent.
-    let undo = [("what", "reversed"), ("before", "1"), ("form", "5"), ("cents", "1999")];
+    let page = service.desk.opens(&order.desk).await.text;
+    let form =
+        tests::between(tests::between(&page, r#"name="before" value="1">"#, "</form>"), r#"name="form" value=""#, "\"");
+    let undo = [("what", "reversed"), ("before", "1"), ("form", form), ("cents", "1999")];
     let payment = card.spend(shop, "till-1", 100).await.string("/payment");
     service.posts(&format!("{}/bookings", order.desk), &undo).await.has_text(&["can’t be taken back"]);
     service.submits(&card.desk(), &[("what", "refund"), ("key", &payment), ("amount", "1")]).await;

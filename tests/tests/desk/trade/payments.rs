@@ -3,7 +3,7 @@
 use crate::{replicated_shop, small_shop};
 use reqwest::Method;
 use serde_json::{Value, json};
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::UNIX_EPOCH;
 use tests::service::{Service, text_and_files, until_status};
 use tests::trade::{EMAIL, PlacedOrder, address, booking};
 use tests::{Answer, assert_has, assert_lacks, plain_text};
@@ -130,7 +130,7 @@ async fn an_unpaid_order_lapses_and_a_late_payment_is_to_be_refunded() {
     let service = Service::start_with(small_shop()).await;
     service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
     let model = place(&service, EMAIL, None).await;
-    let lapse_ms = SystemTime::now().duration_since(UNIX_EPOCH).expect("a clock").as_millis() + 10_000;
+    let lapse_ms = UNIX_EPOCH.elapsed().expect("a clock").as_millis() + 10_000;
     let paid = place_again(&service, &model, lapse_ms).await;
     transfer(&service, &paid, "0", "14.60").await.has_status(303);
     let unpaid = place_again(&service, &model, lapse_ms).await;
@@ -183,21 +183,13 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
         .has_status(303);
     wait_for_balance(&service, &order, 0, 1460).await;
 
-    // "Mark as paid" was a slip, and the money comes later after all.
-    let mark = async |what, cents| {
-        service.submits(&format!("{}/record", order.desk), &[("what", what), ("cents", cents)]).await
-    };
-    mark("paid", "1460").await;
-    book(&service, &order, &[("what", "reversed"), ("before", "1"), ("form", "7"), ("cents", "1460")])
-        .await
-        .has_status(303);
-    wait_for_balance(&service, &order, 0, 1460).await;
-    mark("paid", "1460").await;
-    mark("paid", "1460").await;
+    // The money comes later after all.
+    transfer(&service, &order, "1", "14.60").await.has_status(303);
     wait_for_balance(&service, &order, 1460, 0).await;
     service.submits(&order.desk, &[("to", "cancelled"), ("sure", "yes")]).await;
-    mark("refunded", "1460").await;
-    mark("refunded", "1460").await;
+    for _ in 0..2 {
+        book(&service, &order, &booking("refunded", "2", "14.60", "transfer")).await.has_status(303);
+    }
     assert_has(
         &plain_text(&service.desk.opens(&order.desk).await.text),
         &["Paid €14.60 Refunded €14.60 Amount due €0.00"],

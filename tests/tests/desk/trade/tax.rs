@@ -71,7 +71,11 @@ async fn each_line_has_the_rate_of_its_class_country_and_day_of_supply() {
     let classic = service.shop.operator().buys("orderA", 2, 1, "classic").await.expect("it is sold");
     let bookings = format!("/desk/orders/{}/bookings", classic.answer.integer("/order/id"));
     service.submits(&bookings, &payment("20")).await;
-    let takings = ["10,10.00,1.00,11.00,€,AT,,,,", "19,33.62,6.38,40.00,€,DE,,,,", "10,10.00,1.00,11.00,€,FI,,,,"];
+    let takings = [
+        "10,10.00,1.00,11.00,€,AT,,transfer,,",
+        "19,33.62,6.38,40.00,€,DE,,transfer,,",
+        "10,10.00,1.00,11.00,€,FI,,transfer,,",
+    ];
     assert_eq!(service.report("takings.csv", 1).await, takings);
 
     // Both files call an order what its pages call it.
