@@ -79,7 +79,7 @@ pub struct Ready {
     pub ready: bool,
     /// The name of the replica.
     pub replica: String,
-    /// Its version of Bookend.
+    /// The version of its program.
     #[serde(default = "version::unnamed")]
     pub version: String,
     /// The id of its cluster.
