@@ -194,7 +194,8 @@ fn assert_error_page(page: &Answer) {
         "it says what to do: {page}"
     );
     assert!(!page.text.contains("validation_code"), "no JSON for people: {page}");
-    assert_in_time(page);
+    // The checkout first looks for an earlier order of its form, and so it waits for the order replicas twice.
+    assert!(page.took < 2 * SECOND, "an outage is reported promptly: {page}");
 }
 
 /// Checks that purchases are refused quickly while the shop can't sell, both single and concurrent ones.

@@ -146,5 +146,5 @@ fn a_cover_is_downloaded_over_tls_from_a_trusted_server_with_namespaces() {
         output_text(&command.env("SSL_CERT_FILE", trusted.files().certificate).output().expect("it runs"))
     };
     assert_has(&import(&other), &["invalid peer certificate", "Covers imported: 0. Not imported: 1."]);
-    assert_has(&import(&certificate), &["1 covers imported"]);
+    assert_has(&import(&certificate), &["Covers imported: 1."]);
 }
