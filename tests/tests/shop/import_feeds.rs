@@ -35,7 +35,7 @@ async fn a_suppliers_deletion_keeps_the_copies_and_lists_the_title() {
                     <ProductIDType>15</ProductIDType><IDValue>9780306406157</IDValue></ProductIdentifier></Product></ONIXMessage>";
     for options in [&["--check"][..], &[], &["--count"]] {
         let (is_done, output) = import(&shop, deletion, options).await;
-        assert!(is_done && output.contains("record 1: \"Wax Moon\" (book 2), copies for sale: 4"), "{output}");
+        assert!(is_done && output.contains("record 1: \"Wax Moon\" (item 2), copies for sale: 4"), "{output}");
     }
     let browser = at_desk(&shop, "Ann").await;
     for (what, state) in [("check", "Checked"), ("import", "Imported")] {
