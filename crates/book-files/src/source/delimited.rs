@@ -13,13 +13,14 @@ use std::io::{self, BufRead, Read};
 pub(super) struct Delimited<R> {
     reader: csv::Reader<Lines<R>>,
     record: StringRecord,
+    delimiter: u8,
 }
 
 impl<R: BufRead> Delimited<R> {
     pub(super) fn new(input: R, delimiter: u8) -> Self {
         let lines = Lines { input: Bounded::new(input), text: Vec::new(), lacks_last_end: false, is_over: false };
         let reader = ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(lines);
-        Self { reader, record: StringRecord::new() }
+        Self { reader, record: StringRecord::new(), delimiter }
     }
 
     /// Reads the next row that is not blank; `None` at the end of the file.
@@ -31,17 +32,37 @@ impl<R: BufRead> Delimited<R> {
             if self.record.len() > MAX_COLUMNS && self.record.iter().skip(MAX_COLUMNS).any(|cell| !cell.is_empty()) {
                 return Err(Broken { line, reason: FileError::TooManyColumns(MAX_COLUMNS).into() });
             }
-            let cells = self.record.iter().take(MAX_COLUMNS).map(|cell| self.cell_text(cell)).collect();
+            let cells = self.cells().ok_or_else(|| Broken { line, reason: FileError::MissingQuote(line).into() })?;
             return Ok(Some(Row { line, cells, whole: !self.reader.get_ref().lacks_last_end, ..Row::default() }));
         }
         Ok(None)
     }
 
-    /// Removes the quotes of a cell that follow a blank, as in `1, "Emma"`. The parser takes those for text.
-    fn cell_text(&self, cell: &str) -> String {
-        let inner = cell.strip_prefix(" \"").and_then(|rest| rest.strip_suffix('"'));
-        let is_verbatim = || memchr::memmem::find(&self.reader.get_ref().text, cell.as_bytes()).is_some();
-        inner.filter(|_| is_verbatim()).map_or_else(|| cell.to_owned(), |inner| inner.replace("\"\"", "\""))
+    /// Returns the texts of the record's cells; `None` if a quote after a blank is not closed in this record.
+    ///
+    /// The parser takes such a quote for text, as in `1, "Austen, Jane"`, and splits the cell at each separator.
+    fn cells(&self) -> Option<Vec<String>> {
+        let mut parts = self.record.iter().take(MAX_COLUMNS);
+        let mut cells = Vec::with_capacity(self.record.len().min(MAX_COLUMNS));
+        while let Some(part) = parts.next() {
+            let mut cell = part.to_owned();
+            if part.starts_with(' ') && part.trim_start().starts_with('"') && self.is_verbatim(part) {
+                while cell.matches('"').count() % 2 == 1 {
+                    cell.push(self.delimiter.into());
+                    cell.push_str(parts.next()?);
+                }
+                if let Some(inner) = cell.trim().strip_circumfix('"', '"') {
+                    cell = inner.replace("\"\"", "\"");
+                }
+            }
+            cells.push(cell);
+        }
+        Some(cells)
+    }
+
+    /// Whether the file has this text as it is. The quotes of a cell that the parser has unquoted were doubled there.
+    fn is_verbatim(&self, text: &str) -> bool {
+        memchr::memmem::find(&self.reader.get_ref().text, text.as_bytes()).is_some()
     }
 
     /// Reads the next record, and returns the line in which it begins.
@@ -144,6 +165,16 @@ mod tests {
             let rows = [(1, "a/b, \"c\"".into()), (2, "two\nlines/d".into()), (7, "e 7\" x/".into())];
             assert_eq!(read(&text), Ok(rows.to_vec()), "{end:?}");
         }
+    }
+
+    #[test]
+    fn a_quoted_cell_may_follow_a_blank() {
+        assert_eq!(
+            read(r#"1, "Austen, ""Jane"", Miss",  "9,90""#),
+            Ok(vec![(1, r#"1/Austen, "Jane", Miss/9,90"#.into())])
+        );
+        assert_eq!(read(r#"1," ""a",2"#), Ok(vec![(1, r#"1/ "a/2"#.into())]));
+        assert_eq!(read("a\n1, \"Emma\n2,Kim\n").expect_err("open").line, 2);
     }
 
     #[test]
