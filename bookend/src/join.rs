@@ -9,10 +9,10 @@ use crate::shop::{Shop, failed};
 use crate::signals::Signals;
 use actix_web::web::{self, Data, Json};
 use cluster::{Host, Member, ReplicaName, Secrets, Tier};
+use derive_more::Display;
 use serde_json::Value;
 use serve::command_line::Fatal;
 use serve::{Caller, Insider, Limits, Readiness, Server};
-use std::fmt;
 use std::str::FromStr;
 use std::time::Duration;
 use tokio::sync::Notify;
@@ -24,17 +24,12 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const PATH: &str = "/files";
 
 /// A one-time code, such as `192.0.2.10:40123/0f3a…`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Display)]
+#[display("{}/{}", self.host.with_port(self.port), self.key)]
 pub(crate) struct Code {
     host: Host,
     port: u16,
     key: String,
-}
-
-impl fmt::Display for Code {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{}/{}", self.host.with_port(self.port), self.key)
-    }
 }
 
 impl FromStr for Code {

@@ -48,7 +48,7 @@ use crate::peers::Peers;
 use domain::message::ImportError;
 use domain::{OperatorName, Problem, ProblemKind};
 use job::Job;
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use serve::task::essential;
 use std::collections::BTreeMap;
 use std::fs;
@@ -116,7 +116,7 @@ impl Imports {
     /// Whether it is this import's turn in the whole shop. If so, it keeps the turn for a while. `handover` is when the queue
     /// last came to this catalog.
     pub(crate) fn is_turn_of(&self, import: Uuid, is_running: bool, handover: Option<Instant>) -> bool {
-        let mut line = self.line();
+        let mut line = self.inner.line.lock();
         let now = Instant::now();
         let is_open = handover.is_none_or(|handover| line.take_over(handover, now));
         (is_open || is_running) && line.ask(import, now)
@@ -124,11 +124,7 @@ impl Imports {
 
     /// Removes this import from the queue.
     pub(crate) fn leaves_line(&self, import: Uuid) {
-        self.line().leave(import);
-    }
-
-    fn line(&self) -> MutexGuard<'_, Line> {
-        self.inner.line.lock()
+        self.inner.line.lock().leave(import);
     }
 
     /// Starts an upload, whose parts follow.

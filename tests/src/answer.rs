@@ -1,15 +1,16 @@
 //! An HTTP answer, with assertions that print it in full when they fail.
 
 use crate::{assert_has, between, plain_text};
+use derive_more::Display;
 use public_api::classic::Failure;
 use reqwest::RequestBuilder;
 use reqwest::header::HeaderMap;
 use serde_json::Value;
-use std::fmt;
 use std::time::{Duration, Instant};
 
 /// An answer of a replica, or the reason why there is none.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Display)]
+#[display("{status} after {took:?}: {text}")]
 pub struct Answer {
     /// The HTTP status; 0 if no answer came. Then [`Answer::text`] has the reason.
     pub status: u16,
@@ -108,11 +109,5 @@ impl Answer {
         assert_eq!((self.status, self.header("content-type")), (status, "application/problem+json"), "{self}");
         assert_eq!((self.string("/type").as_str(), self.integer("/status")), (kind, u64::from(status)), "{self}");
         self
-    }
-}
-
-impl fmt::Display for Answer {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{} after {:?}: {}", self.status, self.took, self.text)
     }
 }

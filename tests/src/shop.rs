@@ -11,7 +11,7 @@ use crate::process::{Process, tail};
 use crate::{Answer, Builder, Customer, Operator, TemporaryShop, bookend, online, wait_until};
 use ::cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use in_process::CommandThread;
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use reqwest::{Client, Method, RequestBuilder};
 use rustix::process::Signal;
 use std::collections::BTreeMap;
@@ -213,7 +213,7 @@ impl Cluster {
         command.env(online::API_URL, online::closed_url());
         further(command.envs(self.variables.iter().cloned()));
         let process = Process::start(&mut command, &self.log(&member.name)).expect("the program starts");
-        let before = self.processes().insert(name.to_owned(), process);
+        let before = self.processes.lock().insert(name.to_owned(), process);
         assert!(before.is_none(), "{name} is running already");
     }
 
@@ -234,7 +234,7 @@ impl Cluster {
     /// Starts all replicas that do not run, and waits until all are ready and agree.
     pub async fn opens(&self) {
         for member in self.roster.members() {
-            if !self.processes().contains_key(member.name.as_str()) {
+            if !self.processes.lock().contains_key(member.name.as_str()) {
                 self.launch(member.name.as_str());
             }
         }
@@ -258,7 +258,7 @@ impl Cluster {
 
     /// Kills all replicas at the same moment, as a power failure does.
     pub async fn kill_all(&self) {
-        let mut all = std::mem::take(&mut *self.processes());
+        let mut all = std::mem::take(&mut *self.processes.lock());
         // Sends all signals first, so that no replica notices that another has died.
         for process in all.values() {
             process.signal(Signal::KILL);
@@ -268,7 +268,7 @@ impl Cluster {
 
     /// Deletes the data of a replica that does not run.
     pub fn wipe(&self, name: &str) {
-        assert!(!self.processes().contains_key(name), "{name} is running");
+        assert!(!self.processes.lock().contains_key(name), "{name} is running");
         fs::remove_dir_all(self.data_of(name)).expect("its data can be removed");
     }
 
@@ -366,20 +366,16 @@ impl Cluster {
     }
 
     fn running(&self, tier: Tier) -> Vec<String> {
-        let processes = self.processes();
+        let processes = self.processes.lock();
         self.names(tier).into_iter().filter(|name| processes.contains_key(*name)).map(str::to_owned).collect()
     }
 
     fn take(&self, name: &str) -> Process {
-        self.processes().remove(name).unwrap_or_else(|| panic!("{name} is not running"))
+        self.processes.lock().remove(name).unwrap_or_else(|| panic!("{name} is not running"))
     }
 
     fn with<T>(&self, name: &str, use_it: impl FnOnce(&mut Process) -> T) -> T {
-        use_it(self.processes().get_mut(name).unwrap_or_else(|| panic!("{name} is not running")))
-    }
-
-    fn processes(&self) -> MutexGuard<'_, BTreeMap<String, Process>> {
-        self.processes.lock()
+        use_it(self.processes.lock().get_mut(name).unwrap_or_else(|| panic!("{name} is not running")))
     }
 }
 

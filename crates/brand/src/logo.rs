@@ -2,6 +2,7 @@
 
 use crate::accent::Rgb;
 use crate::picture::{Picture, PictureError, fit};
+use derive_more::Display;
 use std::fmt;
 use std::str::FromStr;
 use strum::{EnumString, IntoStaticStr};
@@ -19,7 +20,8 @@ const WHITE: Rgb = Rgb([0xff; 3]);
 const INK: Rgb = Rgb([0x26, 0x21, 0x1c]);
 
 /// The address of a stored picture: the first 128 bits of its BLAKE3 hash.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Display)]
+#[display("{_0:032x}")]
 pub struct LogoHash(u128);
 
 impl LogoHash {
@@ -27,12 +29,6 @@ impl LogoHash {
     pub fn from_file(file: &[u8]) -> Self {
         let hash = blake3::hash(file);
         Self(u128::from_be_bytes(std::array::from_fn(|at| hash.as_bytes()[at])))
-    }
-}
-
-impl fmt::Display for LogoHash {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{:032x}", self.0)
     }
 }
 

@@ -2,10 +2,10 @@
 
 use crate::picture::colour_profile;
 use crate::{Logo, LogoHash, Picture, PictureError};
+use derive_more::Display;
 use domain::Cover;
 use domain::message::CoverError;
 use jpeg_encoder::{ColorType, Encoder};
-use std::fmt;
 use std::str::FromStr;
 
 /// The longer side in pixels. The next one is tried if a grainy photo is still too large.
@@ -31,7 +31,8 @@ pub fn fit_cover(file: Vec<u8>) -> Result<Vec<u8>, CoverError> {
 }
 
 /// A picture on a page, as settings and pages name it: `<hash>-1400x933`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Display)]
+#[display("{}-{}x{}", self.hash, self.size.0, self.size.1)]
 pub struct Photo {
     pub hash: LogoHash,
     size: (u16, u16),
@@ -72,12 +73,6 @@ impl Photo {
     pub fn small_file(stored: &[u8]) -> Option<Vec<u8>> {
         let picture = Picture::decode(stored).ok()?.shrunk((Self::SMALL_WIDTH.into(), SIDES[0]));
         to_jpeg(&picture, colour_profile(stored).as_deref())
-    }
-}
-
-impl fmt::Display for Photo {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{}-{}x{}", self.hash, self.size.0, self.size.1)
     }
 }
 

@@ -1,6 +1,7 @@
 //! The address of an S3 bucket and the key for it, as `env.cfg`, the desk and a recovery file give them.
 
 use crate::line::{self, Setting};
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
@@ -80,7 +81,8 @@ fn tidy_endpoint(text: &str) -> Option<String> {
 pub struct InvalidBucketField(pub BucketField);
 
 /// A bucket, and the key that may read, write and delete its files.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Display)]
+#[display("{name} at {endpoint}")]
 pub struct BucketSettings {
     endpoint: String,
     name: String,
@@ -138,12 +140,6 @@ impl BucketSettings {
 }
 
 /// The bucket without its key, such as `corner-books at https://s3.example`.
-impl fmt::Display for BucketSettings {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} at {}", self.name, self.endpoint)
-    }
-}
-
 impl fmt::Debug for BucketSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "BucketSettings({self})")

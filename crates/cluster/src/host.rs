@@ -1,5 +1,6 @@
 //! The address of a machine: an IP address, or a name that the system looks up.
 
+use derive_more::From;
 use parking_lot::RwLock;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -24,9 +25,10 @@ struct Lookup {
     failures: u32,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, From)]
 #[serde(try_from = "String", into = "String")]
 pub enum Host {
+    #[from]
     Ip(IpAddr),
     /// A valid name, in lower case.
     Name(Arc<str>),
@@ -139,12 +141,6 @@ impl TryFrom<String> for Host {
 impl From<Host> for String {
     fn from(host: Host) -> Self {
         host.to_string()
-    }
-}
-
-impl From<IpAddr> for Host {
-    fn from(ip: IpAddr) -> Self {
-        Self::Ip(ip)
     }
 }
 

@@ -1,10 +1,11 @@
 //! The restores of a shop. All its machines have the same record, and replicas with different ones refuse each other.
 
-use std::fmt;
+use derive_more::Display;
 use std::str::FromStr;
 
 /// A restore from a backup. A later one is the greater.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Display)]
+#[display("{at_ms} {backup_ms}")]
 pub struct Restore {
     /// When it was made, in Unix milliseconds.
     pub at_ms: u64,
@@ -19,12 +20,6 @@ impl Restore {
     /// Returns the last one in the text of that file.
     pub fn last_in(text: &str) -> Option<Self> {
         text.lines().last()?.parse().ok()
-    }
-}
-
-impl fmt::Display for Restore {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.at_ms, self.backup_ms)
     }
 }
 

@@ -8,6 +8,7 @@
 //! constant time.
 
 use crate::{Paths, Restore, create_file_if_missing, replace_file};
+use derive_more::Display;
 use std::fmt::{self, Write as _};
 use std::fs::{self, File};
 use std::io::{self, Read as _};
@@ -165,18 +166,13 @@ fn derived_token(token: &Token) -> String {
 /// The id of a cluster: 128 bits, of which at least 96 are random, written as 32 hexadecimal digits.
 ///
 /// It is not secret. It tells clusters on the same machine apart.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Display)]
+#[display("{_0:032x}")]
 pub struct ClusterId(u128);
 
 impl ClusterId {
     const fn has_independent_tokens(self) -> bool {
         self.0 & 0xffff_ffff == INDEPENDENT_MARK
-    }
-}
-
-impl fmt::Display for ClusterId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:032x}", self.0)
     }
 }
 

@@ -1,12 +1,13 @@
 //! The address that customers type.
 
-use std::fmt;
+use derive_more::Display;
 use std::net::IpAddr;
 use std::str::FromStr;
 use url::{Position, Url};
 
 /// Scheme, host and port, such as `https://shop.example`. A name with umlauts is in punycode.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Display)]
+#[display("{}", &self.0[..Position::BeforePath])]
 pub struct ShopUrl(Url);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -77,12 +78,6 @@ impl FromStr for ShopUrl {
             return Err(InvalidShopUrl::MoreThanAnOrigin);
         }
         Ok(Self(url))
-    }
-}
-
-impl fmt::Display for ShopUrl {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0[..Position::BeforePath])
     }
 }
 

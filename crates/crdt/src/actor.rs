@@ -1,5 +1,6 @@
 //! Actors, which write objects, and dots, which identify edits. The caller provides the random bits of an actor.
 
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
 
@@ -12,8 +13,9 @@ pub struct BadActor;
 ///
 /// If two processes wrote as one actor, they would use the same dots, and edits would be lost. A process in doubt generates a
 /// new actor. The order of actors breaks ties between fields, so it is the same everywhere.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
+#[display("{_0:032x}")]
 pub struct Actor(u128);
 
 impl Actor {
@@ -24,12 +26,6 @@ impl Actor {
     /// The bits, most significant byte first.
     pub const fn bytes(self) -> [u8; 16] {
         self.0.to_be_bytes()
-    }
-}
-
-impl fmt::Display for Actor {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{:032x}", self.0)
     }
 }
 

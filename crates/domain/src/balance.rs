@@ -20,8 +20,9 @@ pub mod history;
 
 use crate::gift_card::CodeEnding;
 use crate::{DAY_MS, NotValid, OperatorName, OrderId, OrderNumber, Problem, ProblemKind, range};
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
-use std::{fmt, str::FromStr};
+use std::str::FromStr;
 use strum::IntoStaticStr;
 use uuid::Uuid;
 
@@ -29,15 +30,9 @@ use uuid::Uuid;
 const REFUND_GRACE_MS: u64 = 30 * DAY_MS;
 
 /// A keyed hash of a code. It does not reveal the code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(transparent)]
 pub struct BalanceId(pub Uuid);
-
-impl fmt::Display for BalanceId {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
-    }
-}
 
 impl FromStr for BalanceId {
     type Err = NotValid;

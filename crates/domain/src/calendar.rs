@@ -1,10 +1,10 @@
 //! Days in the shop's time zone. The database of zones is part of the program, because containers have none.
 
 use crate::NotValid;
+use derive_more::Display;
 use jiff::tz::TimeZone;
 use jiff::{Span, SpanRound, Unit};
 use serde::{Deserialize, Serialize};
-use std::fmt;
 use std::str::FromStr;
 use std::time::Duration;
 
@@ -12,8 +12,9 @@ pub use jiff::civil::{Date, Weekday};
 pub use jiff::{Timestamp, ZonedDateTime};
 
 /// A time zone by its name in the IANA database, such as `Europe/Berlin`. The default is UTC.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
+#[display("{}", self.0.iana_name().unwrap_or("UTC"))]
 pub struct Zone(TimeZone);
 
 impl Zone {
@@ -63,12 +64,6 @@ impl Zone {
 impl Default for Zone {
     fn default() -> Self {
         Self::UTC
-    }
-}
-
-impl fmt::Display for Zone {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(self.0.iana_name().unwrap_or("UTC"))
     }
 }
 

@@ -6,12 +6,13 @@
 use crate::note::Note;
 use crate::range::{count, moment};
 use crate::{BookField, Fulfilment, ItemId, Money, NotValid, OrderNumber};
+use derive_more::Display;
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
-use std::{fmt, str::FromStr};
+use std::str::FromStr;
 
 /// The name of an operator; empty if none was given.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
 pub struct OperatorName(String);
 
@@ -53,12 +54,6 @@ impl TryFrom<String> for OperatorName {
 impl From<OperatorName> for String {
     fn from(name: OperatorName) -> Self {
         name.0
-    }
-}
-
-impl fmt::Display for OperatorName {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
     }
 }
 

@@ -17,21 +17,16 @@ use crate::order::Order;
 use crate::waiting::AwaitedLine;
 use crate::{Buyer, Isbn, Money, NotValid};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use derive_more::Display;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
 use uuid::Uuid;
 
 /// The random id of the personal data that belongs to an order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(transparent)]
 pub struct CustomerId(pub Uuid);
-
-impl fmt::Display for CustomerId {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
-    }
-}
 
 impl FromStr for CustomerId {
     type Err = NotValid;
@@ -280,8 +275,9 @@ impl<const MAX: usize> From<PersonalText<MAX>> for String {
 }
 
 /// A country by its two letters (ISO 3166-1), such as `DE`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
+#[display("{}", self.as_str())]
 pub struct Country([u8; 2]);
 
 impl Country {
@@ -290,12 +286,6 @@ impl Country {
     /// The two letters.
     pub fn as_str(&self) -> &str {
         str::from_utf8(&self.0).unwrap_or_default()
-    }
-}
-
-impl fmt::Display for Country {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(self.as_str())
     }
 }
 

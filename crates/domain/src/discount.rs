@@ -6,9 +6,10 @@ use crate::billing::{Tariff, goods_cents};
 use crate::order::Order;
 use crate::sale::SoldLine;
 use crate::{Money, NotValid};
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
-use std::{fmt, str::FromStr};
+use std::str::FromStr;
 use strum::{EnumIter, EnumString, IntoStaticStr};
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -46,7 +47,7 @@ pub fn discount_cents<'a>(lines: impl IntoIterator<Item = &'a SoldLine>) -> u64 
 }
 
 /// A discount code in capitals, such as `SPRING-20`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
 pub struct CodeName(String);
 
@@ -83,12 +84,6 @@ impl TryFrom<String> for CodeName {
 impl From<CodeName> for String {
     fn from(name: CodeName) -> Self {
         name.0
-    }
-}
-
-impl fmt::Display for CodeName {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
     }
 }
 

@@ -1,5 +1,6 @@
 //! Ids and quantities. Each has its own type, so they can't be confused.
 
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
 use uuid::Uuid;
@@ -9,7 +10,7 @@ use uuid::Uuid;
 #[error("{0}")]
 pub struct NotValid(pub &'static str);
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(transparent)]
 pub struct ItemId(pub u32);
 
@@ -17,12 +18,6 @@ impl ItemId {
     /// The id as the key of its home among replicas.
     pub const fn key(self) -> [u8; 4] {
         self.0.to_be_bytes()
-    }
-}
-
-impl fmt::Display for ItemId {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
     }
 }
 
@@ -82,7 +77,7 @@ pub fn shop_namespace(token: &str) -> Uuid {
 }
 
 /// The id of an order. The same customer and key give the same id on every replica.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(transparent)]
 pub struct OrderId(pub Uuid);
 
@@ -118,12 +113,6 @@ impl OrderId {
     }
 }
 
-impl fmt::Display for OrderId {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
-    }
-}
-
 impl FromStr for OrderId {
     type Err = NotValid;
     fn from_str(text: &str) -> Result<Self, NotValid> {
@@ -136,7 +125,7 @@ impl FromStr for OrderId {
 }
 
 /// The short number of an order, for people. Numbers increase with time, as long as the catalogs hear each other.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(transparent)]
 pub struct OrderNumber(pub u64);
 
@@ -164,12 +153,6 @@ impl FromStr for OrderNumber {
                 None => text.parse().ok(),
             };
         number.map(Self).ok_or(NotValid("an order number must look like B17"))
-    }
-}
-
-impl fmt::Display for OrderNumber {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
     }
 }
 

@@ -4,13 +4,14 @@
 
 use crate::characters::{is_invisible, to_half_width};
 use crate::message::ValueError;
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
-use std::{fmt, str::FromStr};
+use std::str::FromStr;
 
 /// An ISBN of 13 digits with a correct check digit.
 ///
 /// Read from 10 or 13 digits, with or without hyphens or blanks; always written as 13 digits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
 pub struct Isbn(u64);
 
@@ -117,12 +118,6 @@ impl TryFrom<String> for Isbn {
 impl From<Isbn> for String {
     fn from(isbn: Isbn) -> Self {
         isbn.to_string()
-    }
-}
-
-impl fmt::Display for Isbn {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
     }
 }
 

@@ -8,8 +8,9 @@ pub use typed::GROUPS;
 
 use crate::NotValid;
 use crate::message::ValueError;
+use derive_more::Display;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
-use std::{fmt, str::FromStr};
+use std::str::FromStr;
 
 const EXPECTED: &str = "a price must be a number from 0 to 10000000 with at most two decimals";
 
@@ -17,7 +18,8 @@ const EXPECTED: &str = "a price must be a number from 0 to 10000000 with at most
 /// unit: 1500 yen are 150000 cents.
 ///
 /// In JSON it is a number in the major unit: 1250 cents are `12.5`, 1000 cents are `10`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Display)]
+#[display("{}.{:02}", self.0 / 100, self.0 % 100)]
 pub struct Money(u32);
 
 impl Money {
@@ -54,12 +56,6 @@ impl Money {
     #[must_use]
     pub fn less(self, cents: u64) -> Self {
         Self(self.0.saturating_sub(cents.try_into().unwrap_or(u32::MAX)))
-    }
-}
-
-impl fmt::Display for Money {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{}.{:02}", self.0 / 100, self.0 % 100)
     }
 }
 

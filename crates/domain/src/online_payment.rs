@@ -8,23 +8,17 @@ use crate::event::EventKind;
 use crate::fulfilment::Fulfilment;
 use crate::order::Order;
 use crate::range;
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
-use std::fmt;
 
 /// The time from an order to the end of its payment page, in milliseconds.
 pub const PAYMENT_WINDOW_MS: u64 = crate::HOUR_MS;
 
 /// The provider's id of a session, a payment or a refund.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize, Display)]
 #[serde(transparent)]
 pub struct ProviderId(pub String);
-
-impl fmt::Display for ProviderId {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
-    }
-}
 
 /// An event of an online payment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]

@@ -1,5 +1,6 @@
 //! Ids for the starts of a replica.
 
+use derive_more::Display;
 use std::fmt;
 use std::str::FromStr;
 use thiserror::Error;
@@ -10,7 +11,8 @@ pub(crate) const DIGITS: usize = 16;
 /// A random id that a replica creates at each start: 64 bits, written as 16 hexadecimal digits.
 ///
 /// The node of the previous start may exist until its session expires. The id tells it from the new one.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Display)]
+#[display("{_0:0DIGITS$x}")]
 pub struct BootId(u64);
 
 impl BootId {
@@ -24,12 +26,6 @@ impl BootId {
 
     pub const fn from_bits(bits: u64) -> Self {
         Self(bits)
-    }
-}
-
-impl fmt::Display for BootId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:0DIGITS$x}", self.0)
     }
 }
 

@@ -5,6 +5,7 @@
 
 use crate::boot::BootId;
 use cluster::{ClusterId, Host, Member, ReplicaName, Tier};
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 
 /// Maximum length of a node name, in bytes. Names of members are shorter.
@@ -18,7 +19,8 @@ pub(crate) fn directory(root: &str, cluster: ClusterId, tier: Tier) -> String {
 }
 
 /// The name of a member's node: `cartA-0123456789abcdef`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Display)]
+#[display("{replica}-{boot}")]
 pub(crate) struct NodeName {
     pub(crate) replica: ReplicaName,
     pub(crate) boot: BootId,
@@ -35,14 +37,9 @@ impl NodeName {
     }
 }
 
-impl std::fmt::Display for NodeName {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}-{}", self.replica, self.boot)
-    }
-}
-
 /// The data of a member's node, as JSON. Unknown fields are ignored.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, Display)]
+#[display("{}", self.address.with_port(self.port))]
 pub(crate) struct Address {
     address: Host,
     port: u16,
@@ -74,12 +71,6 @@ impl Address {
     /// Formats the data of a node.
     pub(crate) fn to_json(&self) -> Vec<u8> {
         serde_json::to_vec(self).expect("an address has a JSON form")
-    }
-}
-
-impl std::fmt::Display for Address {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.address.with_port(self.port))
     }
 }
 

@@ -10,6 +10,7 @@
 //! request arrives after its sender has given up.
 
 use cluster::ClusterId;
+use derive_more::Display;
 use domain::calendar::timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
@@ -46,7 +47,8 @@ pub fn time_of_move_note(name: &str) -> Option<u64> {
 }
 
 /// The first half of the BLAKE3 hash of an encrypted file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Display)]
+#[display("{_0:032x}")]
 pub struct FileHash(u128);
 
 impl From<blake3::Hash> for FileHash {
@@ -55,14 +57,9 @@ impl From<blake3::Hash> for FileHash {
     }
 }
 
-impl fmt::Display for FileHash {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:032x}", self.0)
-    }
-}
-
 /// A base, and all increments that follow it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Display)]
+#[display("{}_{}_{}", format_time(self.began_ms), self.generation, self.base)]
 pub struct Chain {
     /// The time of the shop's last restore; 0 if there was none. An old server that comes back has a lower one.
     pub generation: u64,
@@ -80,12 +77,6 @@ impl Chain {
 
     pub const fn base(self) -> FileName {
         FileName { chain: self, number: 0, at_ms: self.began_ms, previous: None, hash: self.base }
-    }
-}
-
-impl fmt::Display for Chain {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}_{}_{}", format_time(self.began_ms), self.generation, self.base)
     }
 }
 

@@ -11,7 +11,7 @@
 
 use domain::OrderId;
 use domain::sale::Refused;
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
@@ -53,7 +53,7 @@ impl<R> Default for Unanswered<R> {
 impl<R: Ord + Clone> Unanswered<R> {
     /// Starts a purchase of `order`. `now` is the time since any fixed moment.
     pub fn begin(&self, order: OrderId, now: Duration) -> PurchaseRequests<'_, R> {
-        let remembered = self.orders().get(&order).filter(|silent| silent.is_remembered(now)).cloned();
+        let remembered = self.0.lock().get(&order).filter(|silent| silent.is_remembered(now)).cloned();
         let is_repeated = remembered.is_some();
         let silent = remembered.unwrap_or(Silent { replicas: BTreeSet::new(), since: now });
         PurchaseRequests { memory: self, order, now, is_repeated, silent, current: None }
@@ -63,10 +63,6 @@ impl<R: Ord + Clone> Unanswered<R> {
     /// silent, so that a retry doesn't accept a refusal from a replica that hasn't seen the sale.
     pub fn not_stored(&self, order: OrderId, replicas: impl IntoIterator<Item = R>, now: Duration) {
         self.begin(order, now).may_have_asked(replicas);
-    }
-
-    fn orders(&self) -> MutexGuard<'_, BTreeMap<OrderId, Silent<R>>> {
-        self.0.lock()
     }
 }
 
@@ -157,7 +153,7 @@ impl<R: Ord + Clone> Drop for PurchaseRequests<'_, R> {
         if !self.has_unanswered() && !self.is_repeated {
             return;
         }
-        let mut orders = self.memory.orders();
+        let mut orders = self.memory.0.lock();
         orders.remove(&self.order);
         if orders.len() >= MAX_ORDERS {
             orders.retain(|_, silent| silent.is_remembered(self.now));
@@ -242,8 +238,8 @@ mod tests {
         for nth in 0..=MAX_ORDERS as u128 {
             memory.begin(OrderId(Uuid::from_u128(nth)), AT_ONCE).record_request("A");
         }
-        assert_eq!(memory.orders().len(), MAX_ORDERS);
+        assert_eq!(memory.0.lock().len(), MAX_ORDERS);
         memory.begin(OrderId(Uuid::max()), REMEMBERED).record_request("A");
-        assert_eq!(memory.orders().len(), 1);
+        assert_eq!(memory.0.lock().len(), 1);
     }
 }

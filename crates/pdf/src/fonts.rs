@@ -1,8 +1,8 @@
 //! Chooses the font for a character: one of the program if possible, otherwise one of the machine.
 
 use crate::installed::{self, InstalledFont};
+use derive_more::Display;
 use std::collections::BTreeSet;
-use std::fmt;
 use std::path::PathBuf;
 use std::sync::OnceLock;
 use ttf_parser::Face;
@@ -110,7 +110,8 @@ fn is_invisible(character: char) -> bool {
 }
 
 /// The characters of a document that no font has.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Display)]
+#[display("no font has {} of the characters", self.0.len())]
 pub struct MissingCharacters(pub BTreeSet<char>);
 
 impl MissingCharacters {
@@ -124,12 +125,6 @@ impl MissingCharacters {
             _ => "fonts-noto-core",
         };
         self.0.iter().map(package).collect()
-    }
-}
-
-impl fmt::Display for MissingCharacters {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "no font has {} of the characters", self.0.len())
     }
 }
 

@@ -14,7 +14,7 @@ pub use status::{CertificateFault, CertificateStatus};
 use crate::clock;
 use cluster::CertificateFiles;
 use pair::{Defect, Pair};
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use rustls::ServerConfig;
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
@@ -135,7 +135,7 @@ impl Certificate {
 
     /// Returns the state of the certificate in use.
     pub fn status(&self) -> CertificateStatus {
-        let current = self.current();
+        let current = self.current.lock();
         let Current { pair, rejection, .. } = &*current;
         CertificateStatus {
             starts_ms: pair.starts_ms(),
@@ -147,7 +147,7 @@ impl Certificate {
 
     /// Logs a warning if the certificate in use is not valid.
     pub(crate) fn warn_if_invalid(&self, now_ms: u64) {
-        let dates = self.current().pair.check_dates(now_ms);
+        let dates = self.current.lock().pair.check_dates(now_ms);
         if let Err(defect) = dates {
             let error = CertificateError::new(&self.files, defect);
             tracing::warn!(%error, "browsers will reject the shop's certificate");
@@ -157,7 +157,7 @@ impl Certificate {
     /// Reads the files again, uses them if they are fit, and publishes the metrics. It blocks.
     pub(crate) fn refresh(&self, now_ms: u64) {
         let result = self.renew(now_ms);
-        let mut current = self.current();
+        let mut current = self.current.lock();
         match result {
             Ok(()) => {
                 current.was_rejected = false;
@@ -178,21 +178,17 @@ impl Certificate {
     /// Replaces the certificate if the files have another one. Unchanged files count too: they may have become valid.
     fn renew(&self, now_ms: u64) -> Result<(), Defect> {
         let contents = Contents::read(&self.files)?;
-        let present = self.current().pair.clone();
+        let present = self.current.lock().pair.clone();
         if contents.pair.has_same_chain(&present) {
             return Ok(());
         }
         contents.pair.check_replaces(&present, now_ms)?;
         contents.pair.check_names(&present, now_ms)?;
         contents.write_copy(self.copy_directory.as_deref(), &self.files);
-        self.current().pair = contents.pair;
+        self.current.lock().pair = contents.pair;
         tracing::info!("reloaded the shop's certificate");
         self.warn_if_invalid(now_ms);
         Ok(())
-    }
-
-    fn current(&self) -> MutexGuard<'_, Current> {
-        self.current.lock()
     }
 
     /// Returns the TLS configuration of a server that presents this certificate to all clients.
@@ -207,7 +203,7 @@ impl Certificate {
 
 impl ResolvesServerCert for Certificate {
     fn resolve(&self, _: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        Some(Arc::clone(&self.current().pair.key))
+        Some(Arc::clone(&self.current.lock().pair.key))
     }
 }
 

@@ -6,7 +6,7 @@ use crate::SharedAddresses;
 use crate::forwarded::network;
 use crate::head_timeout::Phase;
 use actix_web::HttpRequest;
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::cell::Cell;
 use std::collections::HashMap;
@@ -76,7 +76,7 @@ impl ConnectionSlots {
             .is_some_and(|shared| shared.is_public() && !is_local && !shared.contains(peer));
         let visitor = is_one_visitor.then(|| network(peer));
         if let Some(visitor) = visitor {
-            let mut by_visitor = self.by_visitor();
+            let mut by_visitor = self.by_visitor.lock();
             let open = by_visitor.entry(visitor).or_default();
             if *open >= self.max_per_visitor() {
                 metrics::counter!("http_connections_refused_total").increment(1);
@@ -96,10 +96,6 @@ impl ConnectionSlots {
     fn max_per_visitor(&self) -> usize {
         (self.capacity / 4).clamp(1, MAX_PER_VISITOR)
     }
-
-    fn by_visitor(&self) -> MutexGuard<'_, HashMap<IpAddr, usize>> {
-        self.by_visitor.lock()
-    }
 }
 
 impl Connection {
@@ -111,7 +107,7 @@ impl Connection {
     /// Whether the next response has to close it, because few connections are left.
     fn is_crowded(&self) -> bool {
         let slots = &self.slots;
-        let of_visitor = self.visitor.and_then(|visitor| slots.by_visitor().get(&visitor).copied());
+        let of_visitor = self.visitor.and_then(|visitor| slots.by_visitor.lock().get(&visitor).copied());
         slots.open.load(Ordering::Relaxed) > slots.capacity / 4 * 3
             || of_visitor.is_some_and(|open| open > slots.max_per_visitor() / 2)
     }
@@ -121,7 +117,7 @@ impl Drop for Connection {
     fn drop(&mut self) {
         self.slots.open.fetch_sub(1, Ordering::Relaxed);
         let Some(visitor) = self.visitor else { return };
-        let mut by_visitor = self.slots.by_visitor();
+        let mut by_visitor = self.slots.by_visitor.lock();
         if let Some(open @ 2..) = by_visitor.remove(&visitor) {
             by_visitor.insert(visitor, open - 1);
         }
@@ -149,6 +145,6 @@ mod tests {
         open.extend((0..12).filter_map(|_| occupy("127.0.0.1")));
         assert!(open.len() == 16 && slots.is_exhausted());
         open.clear();
-        assert!(slots.by_visitor().is_empty());
+        assert!(slots.by_visitor.lock().is_empty());
     }
 }

@@ -1,6 +1,6 @@
 //! Runs operations with the same key one after the other, so that a later one finds the result of the first.
 
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ impl<K> Default for KeyedLock<K> {
 impl<K: Ord + Clone> KeyedLock<K> {
     /// Runs `work` when no other operation with `key` is running.
     pub async fn run_locked<T>(&self, key: K, work: impl Future<Output = T>) -> T {
-        let key_lock = self.key_locks().entry(key.clone()).or_default().clone();
+        let key_lock = self.0.lock().entry(key.clone()).or_default().clone();
         let _place = QueuePlace { locks: self, key };
         let _guard = key_lock.lock_owned().await;
         work.await
@@ -27,20 +27,16 @@ impl<K: Ord + Clone> KeyedLock<K> {
 
     /// Whether an operation with `key` is running or waiting.
     pub fn is_under_way(&self, key: &K) -> bool {
-        self.key_locks().contains_key(key)
+        self.0.lock().contains_key(key)
     }
 
     /// Waits for all operations that are in progress now, but not for those that start meanwhile.
     pub async fn settled(&self) {
-        let under_way: Vec<K> = self.key_locks().keys().cloned().collect();
+        let under_way: Vec<K> = self.0.lock().keys().cloned().collect();
         for key in under_way {
             // The lock is fair: all earlier operations with this key finish first.
             self.run_locked(key, std::future::ready(())).await;
         }
-    }
-
-    fn key_locks(&self) -> MutexGuard<'_, KeyLocks<K>> {
-        self.0.lock()
     }
 }
 
@@ -53,7 +49,7 @@ struct QueuePlace<'a, K: Ord + Clone> {
 impl<K: Ord + Clone> Drop for QueuePlace<'_, K> {
     fn drop(&mut self) {
         // The lock guard is dropped first, so if no other operation waits, only the map has a reference.
-        let mut key_locks = self.locks.key_locks();
+        let mut key_locks = self.locks.0.lock();
         if key_locks.get(&self.key).is_some_and(|key_lock| Arc::strong_count(key_lock) == 1) {
             key_locks.remove(&self.key);
         }

@@ -11,6 +11,7 @@ use actix_web::dev::ServiceResponse;
 use actix_web::error::PayloadError;
 use actix_web::http::{StatusCode, header};
 use actix_web::{HttpRequest, HttpResponse, ResponseError};
+use derive_more::From;
 use domain::{Problem, ProblemKind};
 use public_api::classic::Failure;
 use std::num::NonZeroU16;
@@ -57,15 +58,9 @@ impl ErrorStyle {
 }
 
 /// An error that is sent as an RFC 9457 problem with the request id.
-#[derive(Debug, thiserror::Error)]
+#[derive(Debug, thiserror::Error, From)]
 #[error("{0}")]
 pub struct Refusal(pub Problem);
-
-impl From<Problem> for Refusal {
-    fn from(problem: Problem) -> Self {
-        Self(problem)
-    }
-}
 
 impl ResponseError for Refusal {
     fn status_code(&self) -> StatusCode {
@@ -78,15 +73,9 @@ impl ResponseError for Refusal {
 }
 
 /// An error that is sent in the classic envelope: the message is the problem's detail, the code is the HTTP status.
-#[derive(Debug, thiserror::Error)]
+#[derive(Debug, thiserror::Error, From)]
 #[error("{0}")]
 pub struct ClassicRefusal(pub Problem);
-
-impl From<Problem> for ClassicRefusal {
-    fn from(problem: Problem) -> Self {
-        Self(problem)
-    }
-}
 
 impl ResponseError for ClassicRefusal {
     fn status_code(&self) -> StatusCode {

@@ -5,6 +5,7 @@
 //! wrapped in [`carried`]. The access log is in `access`.
 
 use actix_web::http::header::HeaderValue;
+use derive_more::Display;
 use std::cell::Cell;
 use std::fmt;
 use std::future::Future;
@@ -19,7 +20,8 @@ const MAX_LENGTH: usize = 64;
 /// The id of a request: 1 to 64 of `A-Z a-z 0-9 . _ -`, which need no escaping in logs and headers.
 ///
 /// Stored as a header value, because nearly all ids are received and sent in headers.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, Display)]
+#[display("{}", self.as_str())]
 pub struct RequestId(HeaderValue);
 
 tokio::task_local! {
@@ -69,12 +71,6 @@ impl FromStr for RequestId {
     fn from_str(text: &str) -> Result<Self, InvalidRequestId> {
         let value = HeaderValue::from_str(text).ok().filter(|_| is_sane(text));
         value.map(Self).ok_or(InvalidRequestId)
-    }
-}
-
-impl fmt::Display for RequestId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.as_str())
     }
 }
 

@@ -8,6 +8,7 @@ mod layout;
 mod places;
 
 use crdt::{Actor, Content, Context, Object};
+use derive_more::Display;
 use domain::NotValid;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -44,7 +45,7 @@ pub const fn new_session_id(random: Uuid) -> Uuid {
 /// The key of an object: its kind, a slash, and its name, such as `cart/7d0c…`.
 ///
 /// 1 to 200 bytes of visible ASCII; a kind has 1 to 16 lower-case letters.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
 pub struct Key(String);
 
@@ -103,12 +104,6 @@ impl FromStr for Key {
 impl From<Key> for String {
     fn from(key: Key) -> Self {
         key.0
-    }
-}
-
-impl fmt::Display for Key {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(to)
     }
 }
 

@@ -11,6 +11,7 @@ use crate::orders::outcome::refusal;
 use crate::page::PageResult;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
+use derive_more::From;
 use domain::{ItemId, Problem, offers};
 use form::{Action, SupplyForm};
 use page::View;
@@ -80,15 +81,11 @@ pub(crate) async fn submit(SellerForm(desk, fields): SellerForm<Pairs>) -> PageR
     page::render(&desk, view).await
 }
 
+#[derive(From)]
 enum FormFailure {
     Mistake(String),
+    #[from]
     Problem(Problem),
-}
-
-impl From<Problem> for FormFailure {
-    fn from(problem: Problem) -> Self {
-        Self::Problem(problem)
-    }
 }
 
 async fn act(desk: &Desk, view: &mut View) -> Result<Option<HttpResponse>, FormFailure> {

@@ -32,7 +32,7 @@ use cluster::{AlarmSettings, Member};
 use exchange::{LocalStatus, RecordFile};
 use fault::{Fault, Translations};
 use observation::{Observation, Replica};
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use record::{Channel, Record};
 use serve::stand_in::stand_in_for;
 use serve::{Readiness, Seen, clock, task};
@@ -176,7 +176,7 @@ impl Alarms {
 
     /// Returns the alarms for `/readyz`.
     pub fn reports(&self) -> Vec<AlarmReport> {
-        self.state().reports.clone()
+        self.state.lock().reports.clone()
     }
 
     /// Returns how long a fault lasts before it is an alarm.
@@ -187,7 +187,7 @@ impl Alarms {
     async fn keep_watching(self: Arc<Self>) {
         loop {
             let others = self.exchange(&self.frontends.others_up()).await;
-            self.state().others = others;
+            self.state.lock().others = others;
             self.look();
             self.save().await;
             serve::idle::pause(TICK).await;
@@ -199,7 +199,7 @@ impl Alarms {
         let after_ms = self.after_ms();
         let is_first = self.frontends.is_first() && self.readiness.is_ready();
         {
-            let State { timers, record, .. } = &mut *self.state();
+            let State { timers, record, .. } = &mut *self.state.lock();
             timers.advance(observation.faults(), after_ms, observation.now_ms);
             for fault in record.open_faults().filter(|fault| observation.hides(fault)) {
                 timers.hold(&fault.key());
@@ -216,7 +216,7 @@ impl Alarms {
         };
         let reports: Vec<AlarmReport> = raised(self.alarms(&observation)).into_iter().map(report).collect();
         set_gauges(&reports);
-        self.state().reports = reports;
+        self.state.lock().reports = reports;
     }
 
     /// Tries the payment provider and the mail server again. Without customers, nothing else would show that they fail or are back.
@@ -232,9 +232,9 @@ impl Alarms {
         loop {
             if self.shop.settings.current().is_public() {
                 let stock = UnpaidStock::measure(&self.shop, self.clients.catalogs.fleet()).await;
-                self.state().unpaid_stock = stock;
+                self.state.lock().unpaid_stock = stock;
             } else {
-                self.state().unpaid_stock = Some(UnpaidStock::default());
+                self.state.lock().unpaid_stock = Some(UnpaidStock::default());
             }
             self.pause(STOCK_INTERVAL).await;
         }
@@ -290,7 +290,7 @@ impl Alarms {
         let backup = self.backups.fault();
         let offsite = self.offsite.report().and_then(|report| report.fault(self.after_ms(), clock::now_ms()));
         let stranded = shop::system::health::stranded(catalogs.fleet());
-        let state = self.state();
+        let state = self.state.lock();
         Observation {
             replicas,
             shares_database: roster.as_ref().is_some_and(|roster| roster.store().is_some()),
@@ -314,7 +314,7 @@ impl Alarms {
     /// Returns the faults of an observation, with their ages.
     fn alarms(&self, observation: &Observation) -> Vec<Alarm> {
         let after_ms = self.after_ms();
-        let state = self.state();
+        let state = self.state.lock();
         let alarm = |fault: Fault| {
             let key = fault.key();
             let open_since_ms = state.record.open_since_ms(&key);
@@ -332,7 +332,7 @@ impl Alarms {
 
     async fn save(&self) {
         let mut file = self.file.lock().await;
-        let record = self.state().record.clone();
+        let record = self.state.lock().record.clone();
         file.save(record).await;
     }
 
@@ -346,10 +346,6 @@ impl Alarms {
 
     fn after_ms(&self) -> u64 {
         u64::try_from(self.after().as_millis()).unwrap_or(u64::MAX)
-    }
-
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock()
     }
 }
 

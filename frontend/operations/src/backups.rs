@@ -24,7 +24,7 @@ use cluster::{BackupSettings, Member, ReplicaName};
 use domain::Problem;
 use futures::future::join_all;
 use http::BackupRequest;
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use serve::{clock, task};
 use settings::Setting;
 use shop::Shop;
@@ -122,12 +122,12 @@ impl Backups {
 
     /// Returns what is wrong, without waiting. After some seconds it is the same at all frontends.
     pub fn fault(&self) -> Option<BackupFault> {
-        self.state().fault(&self.settings(), clock::now_ms())
+        self.state.lock().fault(&self.settings(), clock::now_ms())
     }
 
     /// Returns what was last read of the backups, without waiting.
     pub fn known_overview(&self) -> BackupOverview {
-        self.state().overview(&self.settings(), clock::now_ms())
+        self.state.lock().overview(&self.settings(), clock::now_ms())
     }
 
     /// Whether `env.cfg` has a `backup_recipient`, so that no key can be made at the desk.
@@ -151,7 +151,7 @@ impl Backups {
     pub async fn overview(&self) -> BackupOverview {
         self.refresh().await;
         let others: Vec<Member> = self.frontends.view().into_iter().map(|other| other.member).collect();
-        let state = self.state();
+        let state = self.state.lock();
         let now_ms = clock::now_ms();
         let has_report = |member: &&Member| state.reports(now_ms).by_frontend.contains_key(&member.name);
         let machines: Vec<_> =
@@ -219,14 +219,10 @@ impl Backups {
 
     /// Changes the state, and brings this frontend's report up to date.
     fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
-        let mut state = self.state();
+        let mut state = self.state.lock();
         let result = change(&mut state);
         state.update(&self.settings(), clock::now_ms(), schedule::milliseconds(self.started.elapsed()));
         result
-    }
-
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock()
     }
 
     /// Returns the settings of `env.cfg`, with all keys that encrypt backups. Without that file, no backup can be made.

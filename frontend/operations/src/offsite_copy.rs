@@ -23,7 +23,7 @@ use futures::future::join_all;
 use offsite::job::{Job, OffsiteDetail, Outcome};
 use offsite::records::{Backlog, Records};
 use offsite::{Bucket, names};
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use serve::endpoint::{Endpoint, internal};
 use serve::{Insider, clock, idle};
 use settings::Setting;
@@ -121,7 +121,7 @@ impl OffsiteCopy {
     /// Returns how the copying goes; `None` if nothing is copied.
     pub fn report(&self) -> Option<Report> {
         let target = self.setup().target()?.fingerprint();
-        let mut report = self.lock();
+        let mut report = self.report.lock();
         if report.target != target {
             *report = Report::new(target, Records::new(self.config.paths()).read(Backlog::RECORD), clock::now_ms());
         }
@@ -166,7 +166,7 @@ impl OffsiteCopy {
                 let earlier = self.report().and_then(|report| report.failure().cloned());
                 let unfinished = earlier.map_or(Ok(Outcome::default()), Err);
                 // First, so that `bookend down` also warns if it has to kill this process.
-                self.lock().record(Job::Increment, &unfinished, clock::now_ms());
+                self.report.lock().record(Job::Increment, &unfinished, clock::now_ms());
                 self.store_backlog().await;
                 let result = timeout(LAST_TIMEOUT, self.catch_up(&target)).await.unwrap_or(unfinished);
                 if !result.as_ref().is_ok_and(|outcome| outcome.stored_ms.is_some()) {
@@ -174,7 +174,7 @@ impl OffsiteCopy {
                         "the off-site copy may be missing the latest changes until the shop is started again"
                     );
                 }
-                self.lock().record(Job::Increment, &result, clock::now_ms());
+                self.report.lock().record(Job::Increment, &result, clock::now_ms());
                 self.store_backlog().await;
             }
             // A copy that was switched off is not behind.
@@ -208,7 +208,7 @@ impl OffsiteCopy {
                 Some(target) if is_in_charge => tokio::select! {
                     never = self.keep_sending(target) => match never {},
                     () = self.until_relieved(target) => {
-                        self.lock().base_percent = None;
+                        self.report.lock().base_percent = None;
                         self.leave_note_if_moved(&target.bucket);
                     }
                 },
@@ -262,7 +262,7 @@ impl OffsiteCopy {
                     _ = self.run(Job::Base, target) => (),
                     () = increments => (),
                 }
-                let is_urgent = self.lock().upkeep_failure().is_none();
+                let is_urgent = self.report.lock().upkeep_failure().is_none();
                 let delay = (began.elapsed() * BASE_RETRY_FACTOR).min(MAX_BASE_RETRY_DELAY);
                 next_base = Instant::now() + if is_urgent { delay } else { UPKEEP_RETRY_DELAY };
             }
@@ -275,7 +275,7 @@ impl OffsiteCopy {
         // This begins a new report for a new target.
         self.report();
         let on_progress = |percent| match job {
-            Job::Base => self.lock().base_percent = Some(percent),
+            Job::Base => self.report.lock().base_percent = Some(percent),
             Job::Resume | Job::Increment => (),
         };
         let result = child::run(&self.config, job, target, on_progress).await;
@@ -284,7 +284,7 @@ impl OffsiteCopy {
             (Job::Base, Ok(_)) => tracing::info!("the off-site copy has a new base"),
             (Job::Resume | Job::Increment, Ok(_)) => (),
         }
-        self.lock().record(job, &result, clock::now_ms());
+        self.report.lock().record(job, &result, clock::now_ms());
         self.publish();
         self.store_backlog().await;
         if result.as_ref().is_ok_and(|outcome| outcome.stored_ms.is_some()) {
@@ -298,7 +298,7 @@ impl OffsiteCopy {
             async |member: Member| self.frontends.caller().get::<Option<Report>>(&member, PATH, CALL_TIMEOUT).await;
         let answers = join_all(self.frontends.others_up().into_iter().map(ask)).await;
         let before = self.report();
-        answers.into_iter().flatten().flatten().for_each(|other| self.lock().merge(other));
+        answers.into_iter().flatten().flatten().for_each(|other| self.report.lock().merge(other));
         if self.report() != before {
             self.store_backlog().await;
         }
@@ -327,10 +327,6 @@ impl OffsiteCopy {
         if let Some(stored_ms) = stored_ms {
             self.backups.note_copy(stored_ms);
         }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Report> {
-        self.report.lock()
     }
 }
 

@@ -12,6 +12,7 @@ use crate::Config;
 use crate::alarms::webhook::{CallFailure, Webhooks};
 use crate::frontends::Frontends;
 use cluster::{Restore, WebhookSettings};
+use derive_more::From;
 use domain::{MINUTE_MS, Problem};
 use message::Message;
 use order_rules::tasks::last_activity_ms;
@@ -58,16 +59,12 @@ struct Sender {
     next_attempt: Option<Instant>,
 }
 
+#[derive(From)]
 enum SendError {
     /// With the pause that the receiver has asked for.
     Receiver(CallFailure, Option<Duration>),
+    #[from]
     Shop(Problem),
-}
-
-impl From<Problem> for SendError {
-    fn from(problem: Problem) -> Self {
-        Self::Shop(problem)
-    }
 }
 
 impl OrderWebhook {

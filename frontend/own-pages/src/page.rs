@@ -4,10 +4,10 @@ use crate::markdown;
 use crate::slots::{Slots, fingerprint};
 use crate::{PageField, form};
 use brand::Photo;
+use derive_more::Display;
 use domain::ItemId;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use std::collections::BTreeSet;
-use std::fmt;
 use std::str::FromStr;
 use text::Texts;
 
@@ -33,7 +33,7 @@ pub(crate) const YES: &str = "yes";
 /// No ASCII sign needs encoding, because an address has only letters, digits and hyphens. Letters beyond ASCII are encoded with any set.
 const ESCAPED: &AsciiSet = CONTROLS;
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Display)]
 pub struct PageId(String);
 
 impl PageId {
@@ -66,12 +66,6 @@ impl PageId {
     /// Whether the page exists before staff have saved it.
     pub fn is_built_in(&self) -> bool {
         self.is_picks() || self.is_about()
-    }
-}
-
-impl fmt::Display for PageId {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(&self.0)
     }
 }
 

@@ -11,6 +11,7 @@
 //!    is in `frontend/shop/src/orders/visitor_limits.rs`.
 //! 3. Staff mark a fake order with an event before they cancel it, so that it sends no emails (`crates/order-rules/src/unpaid.rs`).
 
+use derive_more::Display;
 use domain::{DAY_MS, OrderId, VisitorLimit};
 use std::collections::{BTreeSet, VecDeque};
 
@@ -20,7 +21,8 @@ const MAX_ENTRIES: usize = 20_000;
 const MIN_RECIPIENTS: u32 = 20;
 
 /// A keyed hash that stands for a network or a mailbox.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Display)]
+#[display("{_0:012x}")]
 pub struct SenderCode(pub u64);
 
 /// An order or a mail that a visitor asks for.
@@ -164,12 +166,6 @@ impl Allowances {
 }
 
 /// The codes have 48 bits, so that staff can search for one.
-impl std::fmt::Display for SenderCode {
-    fn fmt(&self, to: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(to, "{:012x}", self.0)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

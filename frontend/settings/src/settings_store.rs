@@ -5,6 +5,7 @@ use super::appearance::Logos;
 use super::cipher::SettingsCipher;
 use super::zip_table::ZipTables;
 use super::{Deployment, Draft, Setting, SettingError, SettingTexts, SettingsForm, ShopSettings, record, stripe_key};
+use derive_more::From;
 use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -23,17 +24,13 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(250);
 const FORM_RECIPIENT: &str = "the next form";
 
 /// Why a form was not saved.
+#[derive(From)]
 pub enum SaveError {
     /// The draft has conflicts, or these errors.
     Refused(Box<Draft>, Vec<SettingError>),
     /// The change was not stored, or the result is unknown.
+    #[from]
     Store(StoreError),
-}
-
-impl From<StoreError> for SaveError {
-    fn from(error: StoreError) -> Self {
-        Self::Store(error)
-    }
 }
 
 /// The settings as this frontend knows them.

@@ -5,7 +5,7 @@ use crate::shard::{self, Shard, Writes};
 use crate::{Contents, Edit, Kind, Store, StoreError};
 use crdt::{CounterMap, Object};
 use futures::future::try_join_all;
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -51,7 +51,7 @@ impl Table {
 
     /// Returns what was read or written so far. It asks no replica.
     pub fn last(&self) -> Contents {
-        Contents::new(self.shards.iter().map(|shard| Arc::clone(&shard.known())).collect(), false)
+        Contents::new(self.shards.iter().map(|shard| Arc::clone(&shard.known.lock())).collect(), false)
     }
 
     /// Whether a quorum has responded since this process started. Until then, the contents may be as old as one replica's last outage.
@@ -145,17 +145,13 @@ struct StoredShard {
 }
 
 impl StoredShard {
-    fn known(&self) -> MutexGuard<'_, Arc<Shard>> {
-        self.known.lock()
-    }
-
     fn key(&self, position: usize) -> Result<Key, ObjectsError> {
         // A key has room for the successors of more than 100,000 writers.
         format!("{}{}", self.key, shard::SUCCESSOR.repeat(position)).parse().map_err(|_| ObjectsError::Full)
     }
 
     fn remember(&self, states: &BTreeMap<usize, CounterMap>) {
-        let mut known = self.known();
+        let mut known = self.known.lock();
         if let Some(merged) = known.with_states(states.iter().map(|(position, state)| (*position, state))) {
             *known = Arc::new(merged);
         }
@@ -163,7 +159,7 @@ impl StoredShard {
 
     /// Reads the object and its successors. Returns whether a quorum has responded.
     async fn read(&self) -> Result<bool, ObjectsError> {
-        let known = Arc::clone(&self.known());
+        let known = Arc::clone(&self.known.lock());
         let mut states = BTreeMap::new();
         let mut has_quorum = true;
         for position in 0.. {

@@ -3,12 +3,16 @@
 //!
 //! This file has only names and texts. `schedule.rs` decides when a fault happens; `inject.rs` and `proxy.rs` carry it out.
 
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use strum::{IntoStaticStr, VariantArray};
 
 /// The replicas of the shop under test.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display, IntoStaticStr)]
 #[serde(rename_all = "camelCase")]
+#[strum(serialize_all = "camelCase", const_into_str)]
+#[display("{}", self.as_str())]
 pub enum Replica {
     /// The first catalog, which has the opening stock.
     CatalogA,
@@ -55,17 +59,7 @@ impl Replica {
 
     /// Returns the name, as in `env.cfg`.
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::CatalogA => "catalogA",
-            Self::CatalogB => "catalogB",
-            Self::OrderA => "orderA",
-            Self::OrderB => "orderB",
-            Self::CartA => "cartA",
-            Self::CartB => "cartB",
-            Self::CartC => "cartC",
-            Self::Frontend => "frontend",
-            Self::FrontendB => "frontendB",
-        }
+        self.into_str()
     }
 
     /// Returns the program: `catalog`, `order`, `cart` or `frontend`.
@@ -104,12 +98,6 @@ impl Replica {
     }
 }
 
-impl fmt::Display for Replica {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.pad(self.as_str())
-    }
-}
-
 /// A process that opens connections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -133,7 +121,8 @@ impl fmt::Display for Caller {
 }
 
 /// All connections from one process to another. Requests go from `from` to `to`, answers the other way.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
+#[display("{from} → {to}")]
 pub struct Link {
     pub from: Caller,
     /// The replica that is called.
@@ -161,12 +150,6 @@ impl Link {
         let customers = Replica::FRONTENDS.map(|to| Self { from: Caller::Customers, to });
         let operator = Replica::CATALOGS.map(|to| Self { from: Caller::Operator, to });
         pairs.chain(customers).chain(operator).collect()
-    }
-}
-
-impl fmt::Display for Link {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{} → {}", self.from, self.to)
     }
 }
 
@@ -216,61 +199,39 @@ impl fmt::Display for LinkFault {
 }
 
 /// A fault of the payment provider.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, Display, VariantArray)]
 #[serde(rename_all = "kebab-case")]
 pub enum ProviderFault {
     /// It does the work, and its answers are lost.
+    #[display("answers lost")]
     LostAnswers,
     /// It does the work, answers 500, and stores that error for the idempotency key.
+    #[display("errors stored after the work")]
     ErrorsAfterWork,
     /// It stores a 500 in place of one session, whose order can then never be paid.
+    #[display("an error stored in place of a session")]
     SessionError,
     /// It stores a 500 in place of each refund.
+    #[display("errors stored in place of refunds")]
     RefundErrors,
     /// It answers 429.
+    #[display("rate limit")]
     RateLimit,
     /// It accepts connections, and does nothing.
+    #[display("silent")]
     Silence,
     /// It does the work some seconds late.
+    #[display("slow")]
     Delay,
     /// It refuses the shop's key.
+    #[display("key revoked")]
     RevokedKey,
     /// It makes refunds that fail.
+    #[display("refunds fail")]
     FailedRefunds,
     /// It refuses refunds.
+    #[display("refunds refused")]
     RefusedRefunds,
-}
-
-impl ProviderFault {
-    pub const ALL: [Self; 10] = [
-        Self::LostAnswers,
-        Self::ErrorsAfterWork,
-        Self::SessionError,
-        Self::RefundErrors,
-        Self::RateLimit,
-        Self::Silence,
-        Self::Delay,
-        Self::RevokedKey,
-        Self::FailedRefunds,
-        Self::RefusedRefunds,
-    ];
-}
-
-impl fmt::Display for ProviderFault {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(match self {
-            Self::LostAnswers => "answers lost",
-            Self::ErrorsAfterWork => "errors stored after the work",
-            Self::SessionError => "an error stored in place of a session",
-            Self::RefundErrors => "errors stored in place of refunds",
-            Self::RateLimit => "rate limit",
-            Self::Silence => "silent",
-            Self::Delay => "slow",
-            Self::RevokedKey => "key revoked",
-            Self::FailedRefunds => "refunds fail",
-            Self::RefusedRefunds => "refunds refused",
-        })
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,6 +6,7 @@ use crate::availability::without_offer;
 use crate::optional::{self, Taken};
 use crate::values::series;
 use crate::{FiledBook, MAX_PLACE, ReadOptions, currency_of_shop};
+use derive_more::From;
 use domain::message::{FieldName, Message, OnixError, ValueError};
 use domain::people;
 use domain::supply::Availability;
@@ -18,16 +19,12 @@ use stock::command::{MAX_PUBLISHER, MAX_TITLE, MAX_UNITS};
 pub(super) type Wrong = (&'static str, Message);
 
 /// Why a record brings no book.
+#[derive(From)]
 pub(super) enum Refused {
     /// It is valid, but says nothing that the shop can use.
     LeftOut(Wrong),
+    #[from]
     Bad(Wrong),
-}
-
-impl From<Wrong> for Refused {
-    fn from(wrong: Wrong) -> Self {
-        Self::Bad(wrong)
-    }
 }
 
 /// The options for converting the records of a message.

@@ -1,13 +1,13 @@
 //! The tax class of an article.
 
 use crate::message::ValueError;
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
-use std::fmt;
 use std::str::FromStr;
 
 /// Articles with the same tax rates: `books`, `standard`, or a name that the shop chooses, such as `e-books`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
 pub struct TaxClass(Cow<'static, str>);
 
@@ -33,12 +33,6 @@ impl TaxClass {
 impl Default for TaxClass {
     fn default() -> Self {
         Self::BOOKS
-    }
-}
-
-impl fmt::Display for TaxClass {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(&self.0)
     }
 }
 

@@ -83,7 +83,7 @@ impl Folder {
 
 fn shows(certificate: &Certificate, texts: &Texts) -> bool {
     let pair = super::Pair::from_pem(texts.chain.as_bytes(), texts.key.as_bytes()).expect("a pair");
-    certificate.current().pair.has_same_chain(&pair)
+    certificate.current.lock().pair.has_same_chain(&pair)
 }
 
 /// Unfit files, each with its fault.

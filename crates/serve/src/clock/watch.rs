@@ -6,7 +6,7 @@ use crate::endpoint::{Endpoint, internal};
 use crate::input::Json;
 use actix_web::HttpResponse;
 use cluster::Paths;
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
@@ -26,14 +26,14 @@ struct Watch {
 pub fn watch(paths: &Paths) {
     let file = paths.clock_jump();
     let recorded = fs::read(&file).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok());
-    *lock() = Some(Watch { detector: JumpDetector::new(read_clocks(), recorded), file, recorded });
+    *WATCH.lock() = Some(Watch { detector: JumpDetector::new(read_clocks(), recorded), file, recorded });
 }
 
 /// Returns the jump ahead that is neither undone nor confirmed. While there is one, do nothing by the date that can't be undone.
 ///
 /// It reads the clocks itself, so it knows of any jump that an earlier [`now_ms`](super::now_ms) has shown.
 pub fn jump() -> Option<ClockJump> {
-    let mut watch = lock();
+    let mut watch = WATCH.lock();
     let watch = watch.as_mut()?;
     let jump = watch.detector.observe(read_clocks());
     if jump != watch.recorded && record(&watch.file, jump).is_ok() {
@@ -52,7 +52,7 @@ pub(crate) fn endpoint() -> Endpoint {
 }
 
 async fn confirm(_: Insider, Json(confirmed): Json<ClockJump>) -> HttpResponse {
-    if let Some(watch) = lock().as_mut() {
+    if let Some(watch) = WATCH.lock().as_mut() {
         watch.detector.confirm(read_clocks(), confirmed.to_ms);
     }
     HttpResponse::Ok().json(jump())
@@ -71,8 +71,4 @@ fn read_clocks() -> Reading {
             return reading;
         }
     }
-}
-
-fn lock() -> MutexGuard<'static, Option<Watch>> {
-    WATCH.lock()
 }

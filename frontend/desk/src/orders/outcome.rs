@@ -6,6 +6,7 @@ use super::tracking::TrackingFields;
 use crate::access::Desk;
 use crate::page::Notice;
 use actix_web::http::StatusCode;
+use derive_more::From;
 use domain::booking::Direction;
 use domain::customer::Customer;
 use domain::event::{Disposal, EventKind, Mail, Return};
@@ -243,8 +244,10 @@ fn money_balance(texts: Texts, currency: &str, order: &Order) -> String {
 }
 
 /// Why a form has not changed an order.
+#[derive(From)]
 pub(super) enum Rejection {
     /// A service has refused it, or failed.
+    #[from]
     Problem(Problem),
     /// The same for the step into this state.
     Step(Fulfilment, Problem),
@@ -254,12 +257,6 @@ pub(super) enum Rejection {
     Tracking(Box<TrackingFields>, String),
     /// A note with this text was not saved. The page shows it again.
     Note(String, Box<Self>),
-}
-
-impl From<Problem> for Rejection {
-    fn from(problem: Problem) -> Self {
-        Self::Problem(problem)
-    }
 }
 
 impl Rejection {

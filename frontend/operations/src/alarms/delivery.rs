@@ -69,7 +69,7 @@ impl Alarms {
     pub fn receivers(&self, texts: Texts) -> Receivers {
         let settings = self.settings();
         let has_mail = self.shop.settings.current().sender().is_some();
-        let state = self.state();
+        let state = self.state.lock();
         let notice_failure = state.statuses().find_map(|status| status.notice_failure.as_ref());
         let mail = state.mail_failure().or(notice_failure).and_then(|reasons| translate(reasons, texts.language));
         let url = state.statuses().find_map(|status| status.url_failure);
@@ -111,8 +111,8 @@ impl Alarms {
             serve::idle::pause(TICK).await;
             let Some(notice) = self.due_notice(channel) else {
                 match channel {
-                    Channel::Mail => self.state().own.notice_failure = None,
-                    Channel::Url => self.state().own.url_failure = None,
+                    Channel::Mail => self.state.lock().own.notice_failure = None,
+                    Channel::Url => self.state.lock().own.url_failure = None,
                 }
                 continue;
             };
@@ -146,14 +146,14 @@ impl Alarms {
         let after_ms = self.after_ms();
         let now_ms = clock::now_ms();
         let is_first = self.frontends.is_first();
-        let state = self.state();
+        let state = self.state.lock();
         let notice = state.record.notice(channel, &state.timers, after_ms, now_ms);
         notice.filter(|notice| is_first || now_ms.abs_diff(notice.arose_ms) > TAKEOVER_MS)
     }
 
     /// Returns whether nothing is left to send.
     async fn claim_and_send(&self, channel: Channel) -> bool {
-        self.state().own.claims.insert(channel);
+        self.state.lock().own.claims.insert(channel);
         // Also those that seem to be down: a busy frontend misses a probe.
         let others: Vec<Member> = self.frontends.view().into_iter().map(|seen| seen.member).collect();
         let is_contested = self.exchange(&others).await.iter().any(|status| status.claims.contains(&channel));
@@ -162,7 +162,7 @@ impl Alarms {
             Some(_) if is_contested => false,
             Some(notice) => self.send(channel, &notice).await,
         };
-        self.state().own.claims.remove(&channel);
+        self.state.lock().own.claims.remove(&channel);
         futures::join!(self.save(), self.exchange(&others));
         is_done
     }
@@ -178,7 +178,7 @@ impl Alarms {
         let is_sent = match (channel, self.settings().url) {
             (Channel::Mail, _) => {
                 let error = self.mail(&id, &message).await.err();
-                self.state().own.notice_failure = error.as_ref().map(reasons);
+                self.state.lock().own.notice_failure = error.as_ref().map(reasons);
                 error.is_none()
             }
             (Channel::Url, Some(url)) => self.post(&url, &id, notice, &message).await,
@@ -186,7 +186,7 @@ impl Alarms {
         };
         if is_sent {
             tracing::info!(?channel, subject = message.subject, "an alarm was announced");
-            self.state().record.announce(channel, notice, clock::now_ms());
+            self.state.lock().record.announce(channel, notice, clock::now_ms());
         }
         is_sent
     }
@@ -212,13 +212,13 @@ impl Alarms {
             })
         });
         let alarms: Vec<Value> = alarms.collect();
-        let is_firing = self.state().record.open_faults().next().is_some();
+        let is_firing = self.state.lock().record.open_faults().next().is_some();
         let body = self.body(id, if is_firing { "firing" } else { "resolved" }, message, &alarms);
         let failure = self.webhooks.post(url, &body).await.err();
         if let Some(failure) = failure {
             tracing::warn!(?failure, "alarm_url did not accept an alarm; will retry");
         }
-        self.state().own.url_failure = failure;
+        self.state.lock().own.url_failure = failure;
         failure.is_none()
     }
 
@@ -240,9 +240,9 @@ impl Alarms {
         sleep(HEARTBEAT_DELAY).await;
         loop {
             let settings = self.settings();
-            let is_due = self.frontends.is_first() && self.state().reports.is_empty();
+            let is_due = self.frontends.is_first() && self.state.lock().reports.is_empty();
             let Some(url) = settings.heartbeat_url.filter(|_| is_due) else {
-                self.state().own.heartbeat_failure = None;
+                self.state.lock().own.heartbeat_failure = None;
                 serve::idle::pause(TICK).await;
                 continue;
             };
@@ -252,7 +252,7 @@ impl Alarms {
 
     async fn beat(&self, url: &Confidential) {
         let failure = self.webhooks.get(url).await.err();
-        let previous = std::mem::replace(&mut self.state().own.heartbeat_failure, failure);
+        let previous = std::mem::replace(&mut self.state.lock().own.heartbeat_failure, failure);
         if let Some(failure) = failure.filter(|_| failure != previous) {
             tracing::warn!(?failure, "heartbeat_url is not accepting the heartbeat");
         }

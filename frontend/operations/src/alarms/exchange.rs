@@ -67,7 +67,7 @@ pub(crate) fn endpoint() -> Endpoint {
 
 async fn answer(operations: Data<Operations>, _: Insider, record: Json<Record>) -> HttpResponse {
     // One lock for both, so that a notice that is being sent shows either as a claim or in the record.
-    let mut state = operations.alarms.state();
+    let mut state = operations.alarms.state.lock();
     state.record.merge(record.into_inner());
     HttpResponse::Ok().json(ExchangeResponse { record: state.record.clone(), status: state.own.clone() })
 }
@@ -75,11 +75,11 @@ async fn answer(operations: Data<Operations>, _: Insider, record: Json<Record>) 
 impl Alarms {
     /// Exchanges records with these frontends. Returns the status of those that have answered.
     pub(super) async fn exchange(&self, others: &[Member]) -> Vec<LocalStatus> {
-        let record = self.state().record.clone();
+        let record = self.state.lock().record.clone();
         let caller = self.frontends.caller();
         let calls = others.iter().map(|other| caller.post::<_, ExchangeResponse>(other, PATH, &record, TIMEOUT));
         let responses = join_all(calls).await;
-        let mut state = self.state();
+        let mut state = self.state.lock();
         let mut statuses = Vec::new();
         for ExchangeResponse { record, status } in responses.into_iter().flatten() {
             state.record.merge(record);
@@ -106,7 +106,7 @@ impl Alarms {
         let mail = self.shop.mailer.status();
         let mail_failure = mail.failure.map(|(at_ms, error)| (at_ms, reasons(&error.into())));
         let exhausted_frontend = self.readiness.is_out_of_connections().then(|| self.config.name().to_string());
-        let own = &mut self.state().own;
+        let own = &mut self.state.lock().own;
         own.shared_address = self.shop.orders.visitor_limits.shared_address();
         own.has_refused_visitor = self.shop.orders.visitor_limits.has_refused_lately();
         own.exhausted_frontend = exhausted_frontend;

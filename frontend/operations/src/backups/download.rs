@@ -95,7 +95,7 @@ impl Backups {
             return Ok(download);
         }
         self.refresh().await;
-        let state = self.state();
+        let state = self.state.lock();
         let reports = state.reports(clock::now_ms());
         let at_frontend = |member: Member| {
             let file = reports.by_frontend.get(&member.name)?.files().iter().find(|file| file.name == name)?.clone();

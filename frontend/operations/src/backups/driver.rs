@@ -35,7 +35,7 @@ impl Backups {
 
     fn pause(&self) -> Duration {
         let now_ms = clock::now_ms();
-        match self.state().next_attempt(&self.settings(), now_ms) {
+        match self.state.lock().next_attempt(&self.settings(), now_ms) {
             Some(attempt) if attempt.at_ms <= now_ms => BUSY_PAUSE,
             Some(attempt) => Duration::from_millis(attempt.at_ms - now_ms).min(IDLE_PAUSE),
             None => IDLE_PAUSE,
@@ -66,7 +66,7 @@ impl Backups {
         while since.elapsed() < limit {
             sleep(BUSY_PAUSE).await;
             self.refresh().await;
-            let current = self.state().own_report().percent;
+            let current = self.state.lock().own_report().percent;
             if current != percent {
                 percent = current;
                 since = Instant::now();
@@ -91,7 +91,7 @@ impl Backups {
         let mut handled_ms = None;
         loop {
             sleep(IDLE_PAUSE).await;
-            let copied_ms = self.state().reports(clock::now_ms()).copied_ms();
+            let copied_ms = self.state.lock().reports(clock::now_ms()).copied_ms();
             if copied_ms > handled_ms && self.frontends.is_first() {
                 handled_ms = copied_ms;
                 shop::admin::checklist_marks::add_mark(&shop, Mark::BackedUp).await;

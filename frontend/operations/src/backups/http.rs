@@ -41,7 +41,7 @@ pub(super) fn part_path(name: &str, offset: u64) -> String {
 
 async fn report(operations: Data<Operations>, _: Insider) -> HttpResponse {
     operations.backups.read_disk().await;
-    HttpResponse::Ok().json(operations.backups.state().own_report())
+    HttpResponse::Ok().json(operations.backups.state.lock().own_report())
 }
 
 async fn request(operations: Data<Operations>, _: Insider, Json(request): Json<BackupRequest>) -> HttpResponse {

@@ -29,6 +29,7 @@ use super::checkout::Checkout;
 use crate::books::browse::{self, Browse};
 use crate::books::sourcing::Sourcing;
 use crdt::{CounterMap, EditError, Object};
+use derive_more::From;
 use domain::sale::Basket;
 use domain::{Buyer, ItemId, ItemState, Problem, ProblemKind, Quantity};
 use futures::future::join_all;
@@ -76,17 +77,13 @@ impl From<EditError> for CartError {
 }
 
 /// Why an edit was not applied at the first try.
+#[derive(From)]
 enum Unchanged {
     /// A checkout of this cart has started, and its result is not recorded in the cart.
     Open(CounterMap),
     /// The cart can't be changed.
+    #[from]
     Cart(CartError),
-}
-
-impl From<CartError> for Unchanged {
-    fn from(error: CartError) -> Self {
-        Self::Cart(error)
-    }
 }
 
 impl From<ObjectsError> for Unchanged {

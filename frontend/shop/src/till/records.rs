@@ -7,6 +7,7 @@
 use super::CONCURRENCY;
 use super::same_receipt::Stamp;
 use book_files::till_file::{DateOrder, TillColumns};
+use derive_more::Display;
 use domain::calendar::{Date, parse_day};
 use domain::till::TillLine;
 use domain::{IdempotencyKey, ItemId, NotValid, OrderNumber, Problem};
@@ -15,7 +16,7 @@ use order_rules::till::Clarifications;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::{fmt, str::FromStr};
+use std::str::FromStr;
 use store::{Contents, Edit, Kind, Store, Table};
 
 /// Maximum open questions. They have to fit into one table.
@@ -33,7 +34,8 @@ const LAYOUT: Kind<Layout> = Kind::json("layout ", "json");
 const QUESTION: Kind<Question> = Kind::json("question ", "json");
 
 /// A line's key, and how often its import was undone. It stands for one attempt to import the line.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Display)]
+#[display("{key}.{attempt}")]
 pub struct Ticket {
     pub(super) key: String,
     attempt: u32,
@@ -46,12 +48,6 @@ impl Ticket {
 
     pub(super) fn idempotency_key(&self) -> IdempotencyKey {
         crate::common::derived_key(&"till".parse().expect("a valid key"), &self.to_string())
-    }
-}
-
-impl fmt::Display for Ticket {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{}.{}", self.key, self.attempt)
     }
 }
 

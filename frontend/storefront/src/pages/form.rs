@@ -5,12 +5,12 @@
 
 use actix_web::http::header::REFERER;
 use actix_web::{HttpRequest, HttpResponse};
+use derive_more::Display;
 use domain::{NotValid, Problem, ProblemKind};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::origin::path_in_shop;
 use session::Session;
 use shop::Shop;
-use std::fmt;
 use std::str::FromStr;
 use web::failure::PageRefusal;
 use web::page::see_other;
@@ -98,7 +98,7 @@ pub(super) async fn owner(
 
 /// A path in this shop, from its root. Forms redirect to nothing else, so a link from another site can't lead visitors away
 /// from the shop.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Display)]
 pub(super) struct LocalPath(String);
 
 impl LocalPath {
@@ -118,12 +118,6 @@ impl LocalPath {
     pub(super) fn sent_from(request: &HttpRequest) -> Option<Self> {
         let page = request.headers().get(REFERER)?.to_str().ok()?;
         path_in_shop(request, page)?.parse().ok()
-    }
-}
-
-impl fmt::Display for LocalPath {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(&self.0)
     }
 }
 

@@ -14,6 +14,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use crdt::CounterMap;
+use derive_more::From;
 use domain::{ItemId, Problem, ProblemKind, Quantity};
 use futures::future::join_all;
 use lists::edit::{Edit, Item, Kind, ListEditError, NOTE_MOST};
@@ -113,16 +114,12 @@ pub(super) struct Typed {
 }
 
 /// Why a form was rejected.
+#[derive(From)]
 pub(super) enum Notice {
+    #[from]
     Words(&'static str),
     /// A message about a new line, with the typed content to edit.
     NoLine(&'static str, Typed),
-}
-
-impl From<&'static str> for Notice {
-    fn from(words: &'static str) -> Self {
-        Self::Words(words)
-    }
 }
 
 /// Shows the list. Starts a session, because the forms belong to one.

@@ -3,7 +3,7 @@
 use crate::round_robin::{RoundRobin, Traffic, Turn};
 use cluster::Member;
 use domain::OrderId;
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
@@ -34,7 +34,7 @@ impl PurchaseTurns {
         ready: &[Member],
         is_gathering: impl FnOnce(&Member) -> bool,
     ) -> PurchaseTurn<'_> {
-        let State { round_robin, in_progress } = &mut *self.state();
+        let State { round_robin, in_progress } = &mut *self.0.lock();
         let traffic = if in_progress.is_empty() {
             Traffic::Alone
         } else if round_robin.turn().and_then(|turn| turn.member(ready)).is_some_and(is_gathering) {
@@ -45,15 +45,11 @@ impl PurchaseTurns {
         let turn = *in_progress.entry(order).or_insert_with(|| round_robin.next_turn(ready.len(), traffic));
         PurchaseTurn { turn, turns: self, order }
     }
-
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.0.lock()
-    }
 }
 
 impl Drop for PurchaseTurn<'_> {
     fn drop(&mut self) {
-        self.turns.state().in_progress.remove(&self.order);
+        self.turns.0.lock().in_progress.remove(&self.order);
     }
 }
 

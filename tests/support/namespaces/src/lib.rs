@@ -20,9 +20,6 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The number of this machine in the network of the others.
-const OWN_NUMBER: u8 = 254;
-
 /// Some machines in a network of their own. They disappear when this is dropped; their processes have to end before.
 #[derive(Debug)]
 pub struct Machines {
@@ -67,17 +64,6 @@ impl Machines {
 
     fn machine(&self, number: u8) -> String {
         format!("{}-{number}", self.name)
-    }
-
-    /// Connects this machine to the others, so that a program here can be a customer. Returns whether that worked.
-    pub fn connect_this(&self) -> bool {
-        let (switch, link) = (self.switch(), format!("bookend{}", std::process::id() % 1_000_000));
-        let address = format!("{}/24", self.address(OWN_NUMBER));
-        // The link disappears with its other end.
-        ip(&["link", "add", &link, "type", "veth", "peer", "name", "uplink", "netns", &switch])
-            && ip(&["-n", &switch, "link", "set", "uplink", "master", "bridge", "up"])
-            && ip(&["address", "add", &address, "dev", &link])
-            && ip(&["link", "set", &link, "up"])
     }
 
     pub fn address(&self, number: u8) -> Ipv4Addr {

@@ -5,6 +5,7 @@ use super::Planner;
 use crate::fault::{Fault, ProviderFault, TimedFault};
 use rand::RngExt as _;
 use std::ops::Range;
+use strum::VariantArray as _;
 
 /// Time from the beginning of one fault to that of the next, in milliseconds.
 const FAULT_INTERVAL_MS: Range<u64> = 4_500..7_000;
@@ -28,7 +29,7 @@ pub(super) fn plan(seed: u64, length_ms: u64) -> Vec<TimedFault> {
         let is_recent = |other: &&TimedFault| spell.from_ms < other.from_ms + SESSION_ERROR_INTERVAL_MS;
         !is_session_error(spell) || !planner.spells.iter().rev().take_while(is_recent).any(is_session_error)
     };
-    Planner::begin(seed ^ SEED_MASK, length_ms).deal(&ProviderFault::ALL, FAULT_INTERVAL_MS, spell, is_allowed)
+    Planner::begin(seed ^ SEED_MASK, length_ms).deal(ProviderFault::VARIANTS, FAULT_INTERVAL_MS, spell, is_allowed)
 }
 
 #[cfg(test)]
@@ -39,7 +40,7 @@ mod tests {
     fn faults_of_every_kind_follow_one_another() {
         for seed in 0..6 {
             let spells = plan(seed, 90_000);
-            for fault in ProviderFault::ALL {
+            for &fault in ProviderFault::VARIANTS {
                 assert!(spells.iter().any(|spell| spell.fault == Fault::Provider(fault)), "seed {seed}: {fault}");
             }
             assert!(spells.array_windows().all(|[a, b]| a.to_ms < b.from_ms), "seed {seed}");

@@ -18,7 +18,8 @@ pub(super) use lanes::lanes;
 pub(super) use latency::latency;
 pub(super) use rate::rate;
 
-use std::fmt::{self, Write as _};
+use derive_more::Display;
+use std::fmt::Write as _;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Chart {
@@ -99,17 +100,12 @@ pub(super) struct Key {
 }
 
 /// A share of the plot's width or height, displayed as a percentage.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Display)]
+#[display("{:.2}%", self.0 * 100.0)]
 pub(super) struct Share(pub(super) f64);
 
-impl fmt::Display for Share {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{:.2}%", self.0 * 100.0)
-    }
-}
-
 /// An SVG path in a box of 1000 by 1000, which the page stretches to the plot.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Display)]
 pub(super) struct Path(String);
 
 impl Path {
@@ -139,12 +135,6 @@ impl Path {
 
     fn step(&mut self, step: char, x: f64, y: f64) {
         write!(self.0, "{step}{:.1} {:.1}", x * 1000.0, (1.0 - y) * 1000.0).expect("writing to a String can't fail");
-    }
-}
-
-impl fmt::Display for Path {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(&self.0)
     }
 }
 

@@ -5,6 +5,7 @@ use super::purchase::{CartCheckout, CheckoutStep, Stopped};
 use super::{CartError, CartSnapshot, Carts};
 use crate::buying::checkout::Bought;
 use crdt::{CounterMap, EditError, Object};
+use derive_more::From;
 use domain::order::{Purchase, Receipt};
 use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, IdempotencyKey, Money, Problem, ProblemKind, shortfall};
@@ -91,17 +92,13 @@ impl From<Stopped> for CheckoutError {
 }
 
 /// Why the cart was not written.
+#[derive(From)]
 enum Unwritten {
     /// Nothing has to be written. Continue with this step.
     Do(CheckoutStep),
     /// The cart can't be written.
+    #[from]
     Cart(CartError),
-}
-
-impl From<CartError> for Unwritten {
-    fn from(error: CartError) -> Self {
-        Self::Cart(error)
-    }
 }
 
 impl From<ObjectsError> for Unwritten {

@@ -14,7 +14,7 @@ use domain::{OperatorName, OrderId, Problem};
 use order_rules::events::EventRequest;
 use order_rules::tasks::Task;
 use order_rules::tasks::leases::{Claim, LeaseRequest, MAX_MAILS, RENEWAL_INTERVAL, TaskOrder};
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use serve::clock;
 use std::collections::BTreeSet;
 use std::convert::Infallible;
@@ -45,10 +45,6 @@ pub(crate) struct UnfinishedMails {
 impl UnfinishedMails {
     pub(crate) fn new() -> Self {
         Self { places: Arc::new(Semaphore::new(MAX_UNFINISHED.into())), tasks: Mutex::default() }
-    }
-
-    fn tasks(&self) -> MutexGuard<'_, BTreeSet<(OrderId, Task)>> {
-        self.tasks.lock()
     }
 }
 
@@ -102,7 +98,7 @@ impl OrderService {
     async fn start_due_mails(self: &Arc<Self>) -> bool {
         let mut leased = self.orders.lease_mails().await;
         let has_more = leased.len() >= MAX_MAILS;
-        leased.retain(|(order, task)| !self.unfinished_mails.tasks().contains(&(order.id, *task)));
+        leased.retain(|(order, task)| !self.unfinished_mails.tasks.lock().contains(&(order.id, *task)));
         if leased.is_empty() {
             return has_more;
         }
@@ -131,7 +127,7 @@ impl OrderService {
         while let Some(current) = turn.take().filter(|_| !self.mailer.is_paused())
             && let Some((claim, latest)) = claimed.next()
         {
-            self.unfinished_mails.tasks().insert((claim.order, claim.task));
+            self.unfinished_mails.tasks.lock().insert((claim.order, claim.task));
             serve::task::spawn(Arc::clone(self).send_claimed(claim, latest, current));
             turn = timeout_at(deadline, self.next_turn()).await.ok().filter(|_| Instant::now() < deadline);
         }
@@ -151,7 +147,7 @@ impl OrderService {
             result = Box::pin(self.send_due_mail(&order, customer, task, turn.connection)) => result,
             never = self.keep_claim(claim) => match never {},
         };
-        self.unfinished_mails.tasks().remove(&(claim.order, task));
+        self.unfinished_mails.tasks.lock().remove(&(claim.order, task));
         match result {
             Ok(Verdict::Done(_)) => (),
             Ok(Verdict::Retry { delay_ms }) => {
