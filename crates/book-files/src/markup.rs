@@ -8,7 +8,8 @@ use html5gum::{DefaultEmitter, Token, Tokenizer};
 /// Elements that start a new line.
 const BLOCKS: &str = "p br div li ul ol dl dt dd tr table blockquote hr h1 h2 h3 h4 h5 h6 section";
 /// What only HTML has: an end tag, a comment, or a tag that often has no end.
-const SIGNS_OF_HTML: [&str; 9] = ["</", "<!--", "<br", "<hr", "<p>", "<p ", "<li>", "<img ", "<script"];
+const SIGNS_OF_HTML: [&str; 12] =
+    ["</", "<!--", "<br>", "<br/", "<br ", "<hr>", "<hr ", "<p>", "<p ", "<li>", "<img ", "<script"];
 
 fn is_block(name: &[u8]) -> bool {
     BLOCKS.split(' ').any(|block| block.as_bytes().eq_ignore_ascii_case(name))
@@ -100,6 +101,10 @@ fn blocks(html: &str) -> Vec<String> {
 
 /// Returns the characters of a reference that is given without `&` and `;`: `oelig`, `#339`.
 pub(super) fn entity(name: &str) -> Option<String> {
+    // These are by far the most common, and need no tokenizer.
+    if let Some(character) = quick_xml::escape::resolve_xml_entity(name) {
+        return Some(character.to_owned());
+    }
     let is_name = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'#');
     let characters = is_name.then(|| blocks(&format!("&{name};")).concat())?;
     // A reference has one or two characters. HTML leaves an unknown one as it is.
@@ -127,6 +132,7 @@ mod tests {
     fn markup_is_removed_and_paragraphs_become_lines() {
         for (marked, text) in [
             ("  two\n  words ", "two words"),
+            ("Acme <brian@acme.example>", "Acme <brian@acme.example>"),
             ("<p>One &amp; a half.</p><p>Two<br/>three</p>", "One & a half.\nTwo\nthree"),
             ("One.<P>Two<BR />three", "One.\nTwo\nthree"),
             ("<b>Bo</b>ld &eacute;t&#233; &#x263A;", "Bold été ☺"),

@@ -197,6 +197,8 @@ impl Records {
                 Event::CData(piece) => here.text.push_str(&piece),
                 // Also accept the named entities of HTML. XML has only five, and senders forget that.
                 Event::GeneralRef(entity) => match text::entity(&entity) {
+                    // Among XHTML elements, a bracket must not begin another tag.
+                    Some(letters) if markup > 0 && letters == "<" => here.text.push_str("&lt;"),
                     Some(letters) => here.text.push_str(&letters),
                     None => wrong = Some(OnixError::UnknownEntity(entity.chars().take(40).collect::<String>()).into()),
                 },

@@ -422,7 +422,7 @@ fn one_wrong_character_never_loses_a_record_in_silence() {
     let rows = read_as(ampersand.as_bytes(), None);
     assert!(rows.len() == 2 && rows.iter().all(Result::is_ok), "{rows:?}");
     let error = read_as(&latin, None).remove(0).expect_err("mixed encodings");
-    assert!(error.starts_with("record 1") && error.contains("mixes encodings"), "{error}");
+    assert!(error.starts_with("record 1") && error.contains("isn’t valid in UTF-8"), "{error}");
     // Every 31st byte, with one bit changed.
     for at in (0..SAMPLE.len()).step_by(31) {
         let mut bytes = SAMPLE.as_bytes().to_vec();

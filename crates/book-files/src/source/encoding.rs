@@ -1,7 +1,7 @@
 //! Decides the encoding of a text, once for the whole file.
 //!
-//! A byte order mark counts first, then the operator's choice. A file with a line in UTF-8 is UTF-8, whatever it declares, so the
-//! decoder refuses a file in mixed encodings. For any other file, an XML declaration or `chardetng` decides.
+//! A byte order mark counts first, then the operator's choice. If most lines with accents are UTF-8, the file is, whatever it declares,
+//! and the decoder refuses its other lines. For any other file, an XML declaration or `chardetng` decides.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use domain::customer::Country;
@@ -56,7 +56,7 @@ pub(super) fn decide(
     let sample = Sample::read(text.take(MAX_SEARCHED))?;
     let encoding = match hint.choice {
         Some(choice) => choice,
-        None if sample.has_utf_8_line || sample.words.is_empty() => return Ok((UTF_8, None)),
+        None if sample.utf_8_lines >= sample.other_lines => return Ok((UTF_8, None)),
         None => declared.unwrap_or_else(|| sample.guess(hint.country)),
     };
     Ok((encoding, sample.note(encoding)))
@@ -73,14 +73,16 @@ fn declaration(start: &[u8]) -> Option<&'static Encoding> {
 struct Sample {
     /// The first words that are not ASCII, with blanks between them.
     words: Vec<u8>,
-    has_utf_8_line: bool,
+    /// The lines of these words that are valid UTF-8. In another encoding, a few are by chance, such as `Gruß…`.
+    utf_8_lines: usize,
+    other_lines: usize,
 }
 
 impl Sample {
     fn read(mut text: impl BufRead) -> io::Result<Self> {
         let mut sample = Self::default();
         let mut chunk = Vec::new();
-        while !sample.has_utf_8_line && text.by_ref().take(CHUNK).read_to_end(&mut chunk)? > 0 {
+        while sample.words.len() < SAMPLE && text.by_ref().take(CHUNK).read_to_end(&mut chunk)? > 0 {
             text.by_ref().take(CHUNK).read_until(b'\n', &mut chunk)?;
             if !chunk.is_ascii() {
                 let lines = chunk.split_inclusive(|byte| matches!(byte, b'\n' | b'\r'));
@@ -92,11 +94,12 @@ impl Sample {
     }
 
     fn add_line(&mut self, line: &[u8]) {
-        self.has_utf_8_line |= match str::from_utf8(line) {
+        let is_utf_8 = match str::from_utf8(line) {
             Ok(_) => true,
             // A chunk may end in the middle of a very long line, and of a character.
             Err(error) => error.error_len().is_none() && !line[..error.valid_up_to()].is_ascii(),
         };
+        *(if is_utf_8 { &mut self.utf_8_lines } else { &mut self.other_lines }) += 1;
         if self.words.len() < SAMPLE {
             // No encoding has these as the second byte of a letter.
             let words = line.split(|byte| *byte < b'@' && !byte.is_ascii_digit());
@@ -138,6 +141,7 @@ mod tests {
             ("", UTF_8, "Größe"),
             ("", WINDOWS_1252, "„Der linke Fuß“;«\u{a0}Un bel été\u{a0}»"),
             ("", WINDOWS_1252, "Emma;£9"),
+            ("DE", WINDOWS_1252, "Gruß…\r\n2;Käthe Müller\r\n3;Die Räuber"),
             ("GB", WINDOWS_1252, "Jo Nesbø;Anaïs Nin;Œuvres;Ibáñez;Città"),
             ("CZ", WINDOWS_1250, "Válka s mloky;Karel Čapek"),
             ("PL", ISO_8859_2, "Książka o miłości"),

@@ -10,7 +10,8 @@ use jiff::tz::Offset;
 
 const DAY_SECONDS: f64 = 86_400.0;
 /// The forms of a time of day without its blanks, the longer ones first.
-const CLOCK_FORMATS: [&str; 7] = ["%I:%M:%S%.f%p", "%I:%M%p", "%I.%M%p", "%H:%M:%S%.f", "%H:%M", "%H.%M.%S", "%H.%M"];
+const CLOCK_FORMATS: [&str; 8] =
+    ["%I:%M:%S%.f%p", "%I.%M.%S%p", "%I:%M%p", "%I.%M%p", "%H:%M:%S%.f", "%H:%M", "%H.%M.%S", "%H.%M"];
 const OFFSET_FORMATS: [&str; 2] = ["%z", "%:::z"];
 
 /// When a sale happened: its day as the file names it, and its first and last possible moment in Unix milliseconds.
@@ -113,16 +114,21 @@ fn read_time(cell: &str) -> Option<(Time, Option<Offset>)> {
 
 /// Reads `14:05`, `2:05:30 p.m.` and `14:05:30.120+01:00`, with the offset from UTC if the text names one.
 fn read_clock(text: &str) -> Option<(Time, Option<Offset>)> {
-    let text = text.to_uppercase().replace(char::is_whitespace, "").replace(".M.", "M");
+    let text = text.to_uppercase().replace(char::is_whitespace, "").replace(".M", "M").replace(',', ".");
     let (clock, length) = CLOCK_FORMATS.iter().find_map(|format| BrokenDownTime::parse_prefix(format, &text).ok())?;
     let rest = &text[length..];
+    // A time of 24 hours must agree with such a word: `14:05 PM` does, and `00:30 PM` doesn't.
+    if rest.starts_with("AM") || rest.starts_with("PM") {
+        let is_afternoon = rest.starts_with("PM");
+        return clock.to_time().ok().filter(|time| (time.hour() >= 12) == is_afternoon).map(|time| (time, None));
+    }
     let offset = match rest.find(['+', '-']) {
         Some(sign) => {
             OFFSET_FORMATS.iter().find_map(|format| BrokenDownTime::parse(format, &rest[sign..]).ok())?.offset()
         }
         None if ["Z", "UTC"].contains(&rest) => Some(Offset::UTC),
         // Any other word, such as `EST` or `Uhr`, goes with the shop's own time.
-        None if rest.chars().all(|letter| letter.is_alphabetic() || "().".contains(letter)) => None,
+        None if rest.chars().all(|letter| letter.is_alphabetic() || "()./_".contains(letter)) => None,
         None => return None,
     };
     Some((clock.to_time().ok()?, offset))
