@@ -2,6 +2,7 @@
 
 use super::catalogs::Catalogs;
 use book_files::{FiledBook, Variant};
+use domain::fold::folded;
 use domain::message::{BookKey, Position, RowRemark};
 use domain::{Condition, Isbn, ItemId, ItemState, offers};
 use serve::CallError;
@@ -198,8 +199,10 @@ impl Matches {
         let is_unconfirmed = self.states.contains_key(&id)
             && (stored.isbn.value.is_some() || fields.sku.as_ref() != Some(&stored.sku.value));
         let is_rival = |other: &&ItemState| is_unconfirmed || !fields.leave_sku(stored) && other.sku.value.is_empty();
+        let is_retitled = fields.title.as_ref().is_some_and(|title| folded(title) != folded(&stored.title.value));
         match self.offers(isbn).find(is_rival) {
             Some(other) => Match::Conflict(RowRemark::KeyTaken(BookKey::Isbn(isbn), other.id)),
+            None if stored.isbn.value.is_some() && is_retitled => Match::Conflict(RowRemark::OtherBook(id)),
             None => Match::Known(id),
         }
     }
@@ -312,8 +315,12 @@ mod tests {
             states: [state(3, ONE, ""), state(4, OTHER, "B-1"), state(6, ONE, "")].into(),
             ..Matches::default()
         };
+        let mut other_book = row(Some(3), "9780140449136", "");
+        other_book.fields.title = Some("Kim".into());
         for (book, found) in [
             (row(Some(9), "", ""), Match::Known(ItemId(9))),
+            (row(Some(3), "9780140449136", ""), Match::Known(ItemId(3))),
+            (other_book, Match::Conflict(RowRemark::OtherBook(ItemId(3)))),
             (row(None, ONE, ""), Match::Known(ItemId(3))),
             (row(None, ONE, "A-17"), Match::Known(ItemId(5))),
             (row(None, ONE, "new"), Match::Known(ItemId(3))),

@@ -139,8 +139,8 @@ messages! {
             en "a used or damaged copy needs its own SKU",
             de "Ein gebrauchtes oder beschädigtes Exemplar braucht eine eigene SKU";
         Width(n: usize, width: usize):
-            en "this row has {n} fields, but the first line has {width}",
-            de "Diese Zeile hat {n} Felder, die erste Zeile aber {width}";
+            en "this row has {n} fields, but the headings have {width}",
+            de "Diese Zeile hat {n} Felder, die Überschriftenzeile aber {width}";
         NoKey:
             en "each book needs an ISBN, SKU or item number, so that it can be identified",
             de "Jedes Buch braucht eine ISBN, SKU oder Artikelnummer, damit es sich zuordnen lässt";
@@ -183,6 +183,9 @@ messages! {
         KeyTaken(number: BookKey, id: ItemId):
             en "{number} already belongs to item {id}",
             de "{number} gehört bereits zu Artikel {id}";
+        OtherBook(id: ItemId):
+            en "item {id} has another ISBN and another title. If the “id” column doesn’t contain this shop’s item numbers, delete that column",
+            de "Artikel {id} hat eine andere ISBN und einen anderen Titel. Falls die Spalte „id“ nicht die Artikelnummern dieses Shops enthält, löschen Sie die Spalte";
         Retitled(old: String, new: String): en "{old:?} becomes {new:?}", de "{old:?} wird zu {new:?}";
         Deleted(title: String, id: ItemId, n: u64):
             en "{title:?} (item {id}), copies for sale: {n}",
