@@ -2,18 +2,16 @@
 //!
 //! The names are public: clients of the API compare them, so they never change.
 
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// Defines [`ProblemKind`] with one table of statuses and names.
 macro_rules! problem_kinds {
     ($($(#[$doc:meta])* $variant:ident = ($status:literal, $name:literal),)+) => {
         /// The kind of a [`Problem`](super::Problem). Programs decide by it, never by the text.
-        #[derive(Clone, Debug, PartialEq, Eq)]
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum ProblemKind {
-            $($(#[$doc])* $variant,)+
-            /// A name that is not in the list. It is passed on unchanged.
-            Unknown(Box<str>),
+            $($(#[$doc])* #[serde(rename = $name)] $variant,)+
         }
 
         impl ProblemKind {
@@ -21,25 +19,16 @@ macro_rules! problem_kinds {
             const KNOWN: &[Self] = &[$(Self::$variant),+];
 
             /// The name in JSON and logs, such as `sold-out`.
-            pub fn as_str(&self) -> &str {
+            pub const fn as_str(&self) -> &'static str {
                 match self {
                     $(Self::$variant => $name,)+
-                    Self::Unknown(name) => name,
                 }
             }
 
             /// The HTTP status, unless a problem [has another](super::Problem::with_status).
-            pub fn status(&self) -> u16 {
+            pub const fn status(&self) -> u16 {
                 match self {
                     $(Self::$variant => $status,)+
-                    Self::Unknown(_) => 500,
-                }
-            }
-
-            fn from_name(name: String) -> Self {
-                match name.as_str() {
-                    $($name => Self::$variant,)+
-                    _ => Self::Unknown(name.into()),
                 }
             }
         }
@@ -318,22 +307,9 @@ impl fmt::Display for ProblemKind {
     }
 }
 
-impl Serialize for ProblemKind {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.as_str())
-    }
-}
-
-impl<'de> Deserialize<'de> for ProblemKind {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        String::deserialize(deserializer).map(Self::from_name)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Problem;
     use serde_json::json;
 
     /// The published names, in the order of the variants.
@@ -361,14 +337,5 @@ mod tests {
         let names: Vec<&str> = NAMES.split_whitespace().collect();
         assert_eq!(json!(ProblemKind::KNOWN), json!(names));
         assert_eq!(serde_json::from_value::<Vec<ProblemKind>>(json!(names)).expect("kinds"), ProblemKind::KNOWN);
-    }
-
-    #[test]
-    fn unknown_kind_is_passed_on_unchanged() {
-        let body = json!({"type": "gift-card-empty", "status": 409, "detail": "Nothing is left.", "definite": true});
-        let problem: Problem = serde_json::from_value(body.clone()).expect("a problem");
-        assert_eq!(problem.kind, ProblemKind::Unknown("gift-card-empty".into()));
-        assert_eq!(problem.to_string(), "409 gift-card-empty: Nothing is left.");
-        assert_eq!(json!(problem), body);
     }
 }

@@ -290,7 +290,7 @@ mod tests {
             ProblemKind::WrongTaker,
             ProblemKind::NeverMember,
             ProblemKind::Starting,
-            ProblemKind::Unknown("anything".into()),
+            ProblemKind::Internal,
         ] {
             assert!(
                 leaving_catalog(TEXTS, "catalogB", &statuses, &[], &refusal(kind.clone())).allowed().is_none(),
