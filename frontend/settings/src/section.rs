@@ -95,7 +95,7 @@ impl SettingsSection {
         }
     }
 
-    /// Its name in forms, and its anchor in the index.
+    /// Its name in forms.
     pub fn name(self) -> &'static str {
         self.into()
     }

@@ -10,7 +10,7 @@ mod old_formats;
 use cluster::Tier;
 use domain::order::{ListPosition, Order};
 use domain::sale::SaleRef;
-use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
+use domain::{Buyer, OrderId, OrderNumber};
 use journal::ActorId;
 use listing::Entries;
 use order_rules::listing::entry::Entry;
@@ -49,7 +49,8 @@ pub const KIND: Kind = Kind {
         replica::ROW_CHANGE_TABLE,
         include_str!("../../tables/11_customer_changes.sql"),
         include_str!("../../tables/12_number_periods.sql"),
-        include_str!("../../tables/13_taxes_of_sales.sql"),
+        include_str!("../../tables/13_without_fulfilment.sql"),
+        include_str!("../../tables/10_relist.sql"),
     ],
     pages: replica::Pages::FOR_PURCHASES,
     shared: Some(SharedTables {
@@ -66,7 +67,8 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/10_relist.sql"),
             replica::SHARED_ROW_CHANGE_TABLE,
             include_str!("../../tables/postgres/6_customer_changes.sql"),
-            include_str!("../../tables/13_taxes_of_sales.sql"),
+            include_str!("../../tables/13_without_fulfilment.sql"),
+            include_str!("../../tables/10_relist.sql"),
         ],
     }),
     export: replica::Export {
@@ -91,11 +93,10 @@ pub(crate) const JOURNALLED: Journalled = Journalled {
 };
 
 const LOAD: &str = "select body, placed, sales, listing from orders where id = ?1";
-const SET_ORDER: &str = "insert into orders (id, number, body, placed, sales, buyer, created_ms, fulfilment, listing)
-    values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9) on conflict (id) do update set
+const SET_ORDER: &str = "insert into orders (id, number, body, placed, sales, buyer, created_ms, listing)
+    values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) on conflict (id) do update set
         number = excluded.number, body = excluded.body, placed = excluded.placed, sales = excluded.sales,
-        buyer = excluded.buyer, created_ms = excluded.created_ms, fulfilment = excluded.fulfilment,
-        listing = excluded.listing";
+        buyer = excluded.buyer, created_ms = excluded.created_ms, listing = excluded.listing";
 // Most changes of an order leave its indexed columns alone. Setting them anyway would write pages of their indexes.
 const SET_BODY: &str = "update orders set number = ?2, body = ?3, placed = ?4, sales = ?5, listing = ?6 where id = ?1";
 const BY_NUMBER: &str = "select order_id from number where number = ?1 order by order_id limit 1";
@@ -111,7 +112,7 @@ const PAGE: &str = "select id, body, placed, sales from number join orders on id
     where number.number > ?1 and number.number = orders.number order by number.number, order_id limit ?2";
 const NUMBERS: &str = "select number, order_id from number";
 const SALES: &str = "select actor, seq, order_id from sale";
-const EVERY: &str = "select id, number, body, placed, sales, buyer, created_ms, fulfilment from orders
+const EVERY: &str = "select id, number, body, placed, sales, buyer, created_ms from orders
     where id > ?1 order by id limit ?2";
 const LAST_SALES: &str = "select actor, max(seq) as seq from sale group by actor";
 const SOLD_BY: &str = "select id, body, placed, sales from orders
@@ -165,17 +166,16 @@ struct Before {
     columns: BTreeMap<OrderId, IndexedColumns>,
 }
 
-/// The columns by which the orders of a buyer, a time or a state are found.
+/// The columns by which the orders of a buyer or a time are found.
 #[derive(PartialEq, Eq)]
 struct IndexedColumns {
     buyer: Buyer,
     created_ms: u64,
-    fulfilment: Fulfilment,
 }
 
 impl IndexedColumns {
     fn from_order(order: &Order) -> Self {
-        Self { buyer: order.buyer.clone(), created_ms: order.created_ms, fulfilment: order.fulfilment() }
+        Self { buyer: order.buyer.clone(), created_ms: order.created_ms }
     }
 }
 
@@ -219,7 +219,6 @@ impl Params for OrderRow<'_> {
             json(&sales).value(),
             Some(order.buyer.as_str()).filter(|buyer| !buyer.is_empty()).value(),
             order.created_ms.value(),
-            order.fulfilment().as_str().value(),
             entry.map(json).value(),
         ])
     }
@@ -285,16 +284,14 @@ pub(crate) struct ListedOrder {
     pub(crate) number: u64,
     pub(crate) buyer: Option<String>,
     pub(crate) created_ms: i64,
-    pub(crate) fulfilment: String,
 }
 
 impl ListedOrder {
-    /// Whether the order is listed for its buyer, at its time and in its state.
+    /// Whether the order is listed for its buyer and at its time.
     pub(crate) fn is_found_by_its_columns(&self) -> bool {
         let order = &self.stored.order;
         self.buyer.as_deref().unwrap_or_default() == order.buyer.as_str()
             && self.created_ms == signed(order.created_ms)
-            && self.fulfilment == order.fulfilment().as_str()
     }
 }
 
@@ -306,7 +303,6 @@ pub(crate) fn every_order(from: &dyn Data, after: &str, limit: u32) -> sql::Resu
             number: row.get("number")?,
             buyer: row.get("buyer")?,
             created_ms: row.get("created_ms")?,
-            fulfilment: row.get("fulfilment")?,
         })
     })
 }

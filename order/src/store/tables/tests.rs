@@ -108,31 +108,6 @@ fn a_buyers_orders_are_found_by_an_index_in_its_order() {
 }
 
 #[test]
-fn check_notices_an_order_with_a_wrong_state_column() {
-    let directory = tempfile::tempdir().expect("a directory");
-    let database = replica::Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
-    let (ada, actor) = ("ada".parse::<Buyer>().expect("a buyer"), ActorId::from_bits(9));
-    let mut ledger = Ledger::default();
-    for nth in 1..=4 {
-        ledger.apply(actor, nth, placed(nth.into(), &ada, 10 * nth));
-    }
-    for (nth, to) in [(2, Fulfilment::Packed), (3, Fulfilment::Packed), (3, Fulfilment::Cancelled)] {
-        let Op::Place { mut recorded, confirmed } = placed(nth.into(), &ada, 10 * nth) else { panic!("a Place") };
-        let at = SaleRef { actor: ActorId::from_bits(7), seq: 100 + to as u64 };
-        recorded.advances.push(FulfilmentStep { at, to, at_ms: 50, cancelled_line: None, remaining: 0, waiting: None });
-        ledger.apply(actor, 10 + nth + to as u64, Op::Place { recorded, confirmed });
-    }
-    save(&database.writer, &ledger, &BTreeMap::new(), &Before::default(), &Entries::new()).expect("saved");
-    let mislisted = || {
-        let orders = every_order(&database.writer, "", 9).expect("read");
-        orders.iter().filter(|listed| !listed.is_found_by_its_columns()).count()
-    };
-    assert_eq!(mislisted(), 0);
-    database.writer.execute("update orders set fulfilment = 'shipped'", ()).expect("written");
-    assert_eq!(mislisted(), 4);
-}
-
-#[test]
 fn orders_on_the_same_entry_of_two_copies_of_a_catalog_are_both_found() {
     let directory = tempfile::tempdir().expect("a directory");
     let database = replica::Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
