@@ -62,5 +62,5 @@ pub use process::Process;
 pub use shifted_clock::ShiftedClock;
 pub use shop::{Cluster, Tiers};
 pub use user_agent::hidden;
-pub use waiting::{now, wait_until};
+pub use waiting::{now, now_ms, wait_until};
 pub use zookeeper::ZooKeeper;

@@ -79,6 +79,5 @@ pub async fn import(service: &Service, file: &str, flags: &[&str]) -> std::proce
 
 /// The day in so many days, as in files.
 pub fn in_days(days: i32) -> String {
-    let now = std::time::UNIX_EPOCH.elapsed().expect("after 1970");
-    domain::calendar::add_days(domain::calendar::Zone::UTC.day(now.as_secs() * 1000), days).to_string()
+    domain::calendar::add_days(domain::calendar::Zone::UTC.day(crate::now_ms()), days).to_string()
 }

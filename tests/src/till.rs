@@ -24,7 +24,7 @@ pub fn square_row(at_ms: u64, receipt: &str, code: &str, copies: i64) -> String 
 
 /// Returns the row of a sale of one copy at this moment.
 pub fn sale_just_now(receipt: &str, code: &str) -> String {
-    square_row(std::time::UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000, receipt, code, 1)
+    square_row(crate::now_ms(), receipt, code, 1)
 }
 
 /// Uploads a file, and returns the page that follows.

@@ -35,3 +35,8 @@ pub async fn wait_until<T>(deadline: Duration, what: &str, mut probe: impl Async
 pub fn now() -> std::time::SystemTime {
     std::time::SystemTime::now()
 }
+
+/// Returns the start of the current second, in Unix milliseconds.
+pub fn now_ms() -> u64 {
+    std::time::UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000
+}

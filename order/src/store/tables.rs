@@ -290,8 +290,7 @@ impl ListedOrder {
     /// Whether the order is listed for its buyer and at its time.
     pub(crate) fn is_found_by_its_columns(&self) -> bool {
         let order = &self.stored.order;
-        self.buyer.as_deref().unwrap_or_default() == order.buyer.as_str()
-            && self.created_ms == signed(order.created_ms)
+        self.buyer.as_deref().unwrap_or_default() == order.buyer.as_str() && self.created_ms == signed(order.created_ms)
     }
 }
 

@@ -20,7 +20,7 @@ in_each_way! {
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Moves to a link or button and presses Enter, which loads another page.
-async fn follow_link(browser: &Browser<'_>, selector: &str) {
+pub(crate) async fn follow_link(browser: &Browser<'_>, selector: &str) {
     browser.walks_to(selector).await;
     browser.sends(Key::Enter).await;
 }

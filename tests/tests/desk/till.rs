@@ -3,7 +3,7 @@
 use crate::{replicated_shop, small_shop};
 use reqwest::Method;
 use serde_json::json;
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 use tests::imports::{start_import, wait_for_import};
 use tests::service::{Service, TASK_TIMEOUT};
 use tests::till::{LONG_AGO, PAGE, Question, SQUARE, go_on, import, square_row, submit, upload};
@@ -16,15 +16,11 @@ const UNKNOWN: &str = "9780141439587";
 const STOCK: &str = "id,isbn,sku,title,topic,price,units,condition\n1,9780306406157,,Emma,novels,10.70,5,\n\
     2,9780140449136,,Kim,novels,10.70,1,\n3,9780306406157,U1,Emma,novels,4,1,good\n";
 
-fn now_ms() -> u64 {
-    UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000
-}
-
 /// A row whose time is after all that the test does, and so after the books were entered.
 ///
 /// To import a sale twice, keep its row. A second call may fall into the next minute, which makes it another sale.
 fn row(receipt: &str, code: &str, copies: i64) -> String {
-    square_row(now_ms() + 300_000, receipt, code, copies)
+    square_row(tests::now_ms() + 300_000, receipt, code, copies)
 }
 
 async fn open(builder: tests::Builder) -> Service {
@@ -124,7 +120,7 @@ async fn an_order_is_matched_with_only_as_many_copies_as_it_has() {
 async fn asks_about_counts_returns_and_used_copies() {
     let service = open(small_shop()).await;
     let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
-    let sold_ms = now_ms() + 1000;
+    let sold_ms = tests::now_ms() + 1000;
     tokio::time::sleep(Duration::from_secs(1)).await;
     // A count that finds no difference is a count too, but no change.
     api.send(Method::POST, "/books/2/counts", "a", &json!({"counted": 1})).await.has_status(200);
@@ -254,7 +250,10 @@ async fn the_till_gets_the_books_and_its_sales_are_no_stock_file() {
 
 /// Returns the time of a sale so many minutes after all that the test does.
 fn soon(minutes: u64) -> String {
-    domain::calendar::Zone::UTC.local_time(now_ms() + (5 + minutes) * 60_000).strftime("%Y-%m-%d %H:%M").to_string()
+    domain::calendar::Zone::UTC
+        .local_time(tests::now_ms() + (5 + minutes) * 60_000)
+        .strftime("%Y-%m-%d %H:%M")
+        .to_string()
 }
 
 async fn send_sales(api: &ApiClient<'_>, query: &str, rows: &str) -> Answer {

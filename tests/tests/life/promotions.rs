@@ -3,7 +3,6 @@
 use domain::calendar::{Zone, add_days};
 use reqwest::Method;
 use serde_json::json;
-use std::time::UNIX_EPOCH;
 use tests::desk::at_desk;
 use tests::discounts::{FREE_PRICES, put_on_sale};
 use tests::service::{Service, until_status};
@@ -13,12 +12,8 @@ use tests::{Answer, Cluster, Customer, ShiftedClock, assert_has, assert_lacks, h
 const STOCK: &str = "id,title,topic,price,units\n1,Emma,novels,20,50\n2,Kim,novels,17,50\n";
 const ZONE: &str = "Pacific/Auckland";
 
-fn now_ms() -> u64 {
-    UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000
-}
-
 fn set_clock(clock: &ShiftedClock, to_ms: u64) {
-    clock.set((to_ms.cast_signed() - now_ms().cast_signed()) / 1000);
+    clock.set((to_ms.cast_signed() - tests::now_ms().cast_signed()) / 1000);
 }
 
 /// Fails unless everything that shows or charges the price of book 1 has this many euros. Each request also fills a cache.
@@ -53,7 +48,7 @@ async fn submit(customer: &Customer, page: &Answer) -> Answer {
 #[tokio::test]
 async fn all_prices_change_at_midnight_and_the_checkout_shows_the_new_total_first() {
     let zone: Zone = ZONE.parse().expect("a time zone");
-    let day = add_days(zone.day(now_ms()), 2);
+    let day = add_days(zone.day(tests::now_ms()), 2);
     let clock = ShiftedClock::new(0).expect("a clock");
     set_clock(&clock, zone.start_ms(day) - 600_000);
     let builder = Cluster::builder().catalogs(2).clock(&clock);

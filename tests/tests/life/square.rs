@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::io::Write as _;
 use std::process::{Command, Stdio};
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 use tests::desk::at_desk;
 use tests::service::{Service, TASK_TIMEOUT, files_with};
 use tests::square::{
@@ -48,7 +48,7 @@ impl LinkedShop {
     }
 
     fn now_ms(&self) -> u64 {
-        UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000 + self.ahead_ms
+        tests::now_ms() + self.ahead_ms
     }
 
     async fn switch_on(&self, ago_ms: u64) {

@@ -8,7 +8,6 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::time::UNIX_EPOCH;
 use tests::commands::{back_up, beside, restore, succeeds};
 use tests::desk::at_desk;
 use tests::service::{Service, TASK_TIMEOUT, until_status};
@@ -20,10 +19,6 @@ const SEED: u64 = 99;
 /// Books 1 to 5 have few copies. The last one is that of a signing.
 const BOOKS: usize = 6;
 const SIGNED_COPIES: u64 = 250;
-
-fn real_ms() -> u64 {
-    UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000
-}
 
 fn isbn(book: usize) -> String {
     let with_check = |digit| format!("97803064061{book}{digit}").parse::<Isbn>().ok();
@@ -55,7 +50,7 @@ struct Week<'a> {
 impl Week<'_> {
     fn set_clock(&mut self, to_ms: u64) {
         self.now_ms = to_ms;
-        self.clock.set((to_ms.cast_signed() - real_ms().cast_signed()) / 1000);
+        self.clock.set((to_ms.cast_signed() - tests::now_ms().cast_signed()) / 1000);
     }
 
     /// Rings copies up at the till, and returns the receipt.
@@ -266,10 +261,10 @@ async fn assert_exact_after_a_week(events: u64, square: Option<&SquareDouble>) -
         answers,
     };
 
-    let first_ms = Zone::UTC.end_ms(Zone::UTC.day(real_ms()));
+    let first_ms = Zone::UTC.end_ms(Zone::UTC.day(tests::now_ms()));
     if let Some(square) = square {
         square.state().page_size = Some(3);
-        square::switch_on(&service.desk, square::LOCATION, real_ms()).await.has_status(303);
+        square::switch_on(&service.desk, square::LOCATION, tests::now_ms()).await.has_status(303);
     }
     for day in 0..7 {
         let midnight_ms = first_ms + day * DAY_MS;

@@ -3,9 +3,9 @@
 use crate::error::BenchError;
 use crate::shop::TITLES;
 use crate::stats::float;
+use derive_more::Display;
 use load_client::outcome::{Outcome, Series};
 use load_client::{Faults, Plan, Progress, Scenario};
-use std::fmt;
 use std::time::Duration;
 
 pub(crate) use load_client::outcome::Load;
@@ -20,15 +20,19 @@ const TITLE: u32 = 1;
 pub(crate) const LOOKUP_PATH: &str = "/lookup?id=1";
 
 /// The requests of the customers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Display)]
 pub(crate) enum Ask {
     /// Buy one book.
+    #[display("buys of one title")]
     OneTitle,
     /// Buy any of the shop's books.
+    #[display("buys of 10,000 titles")]
     AnyTitle,
     /// Put any book into a new cart, and check out with an address.
+    #[display("purchases through the cart")]
     Delivery,
     /// Search, look up and buy any of the shop's books, as the classic client does.
+    #[display("searches, lookups and buys")]
     Mixed,
 }
 
@@ -48,17 +52,6 @@ impl Ask {
             Self::OneTitle => 1,
             Self::AnyTitle | Self::Delivery | Self::Mixed => TITLES,
         }
-    }
-}
-
-impl fmt::Display for Ask {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(match self {
-            Self::OneTitle => "buys of one title",
-            Self::AnyTitle => "buys of 10,000 titles",
-            Self::Delivery => "purchases through the cart",
-            Self::Mixed => "searches, lookups and buys",
-        })
     }
 }
 

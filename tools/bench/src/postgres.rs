@@ -41,11 +41,6 @@ impl Postgres {
         let output = self.0.at(Server::First, "pgbench", &arguments).await?;
         pgbench::parse(&output)
     }
-
-    /// Stops both servers in order.
-    pub(crate) fn stop(self) {
-        drop(self);
-    }
 }
 
 #[cfg(test)]
@@ -70,6 +65,5 @@ mod tests {
         }
         let difference = "select (select count(*) from orders) - (select sum(1000000000 - units) from stock)";
         assert_eq!(pair.0.sql(difference).await.expect("counts").trim(), "0");
-        pair.stop();
     }
 }

@@ -2,7 +2,6 @@
 
 mod activity;
 mod clock;
-mod memory;
 mod opening;
 mod usage;
 
@@ -198,14 +197,6 @@ impl Shop {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
         Ok(())
-    }
-
-    /// Returns the resident memory of a replica, in MiB.
-    pub(crate) fn memory(&self, name: &str) -> Result<f64, BenchError> {
-        let pid = self.pid(name, RunDir::replica)?;
-        let doing = format!("reading the memory of {name}");
-        let status = std::fs::read_to_string(format!("/proc/{pid}/status")).during(&doing)?;
-        memory::resident(&status).ok_or_else(|| BenchError::new("the system does not report the memory of the process"))
     }
 
     /// Runs an operator's command of the catalog tier and waits for its end. Its messages go to stderr.

@@ -2,8 +2,7 @@
 
 use super::listing::Entries;
 use super::{
-    Before, KIND, OF_BUYER, STATEMENTS, by_number, compared, customers, every_order, every_sale, of_buyer, page, save,
-    sold_by,
+    Before, KIND, OF_BUYER, STATEMENTS, by_number, compared, customers, every_sale, of_buyer, page, save, sold_by,
 };
 use domain::order::{ListPosition, Order};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};

@@ -1,5 +1,6 @@
 //! Staff find and pack orders by keyboard on a phone, and print their sheets.
 
+use crate::keyboard::follow_link;
 use crate::{Way, goes_to_the_desk};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -27,12 +28,6 @@ async fn sign_in_on_a_phone(browser: &Browser<'_>, service: &Service) {
     goes_to_the_desk(browser, &service.shop).await;
 }
 
-/// Moves to a link or button and presses Enter, which loads another page.
-async fn follow(browser: &Browser<'_>, selector: &str) {
-    browser.walks_to(selector).await;
-    browser.sends(Key::Enter).await;
-}
-
 async fn an_order_is_found_by_part_of_a_name_and_handed_over_with_its_payment(engine: Engine, way: Way) {
     let (service, driver) = (start().await, Driver::new(engine));
     PlacedOrder::place(&service, &[(2, 1)], None).await;
@@ -50,9 +45,9 @@ async fn an_order_is_found_by_part_of_a_name_and_handed_over_with_its_payment(en
     browser.shows(".order-customer > span", &[name]).await;
     browser.shows("tbody .badge", &["Pay on collection", "Ready to collect"]).await;
     browser.assert_usable("desk-lists-search").await;
-    follow(&browser, ".order-number a").await;
+    follow_link(&browser, ".order-number a").await;
     browser.walks_to("main [name=method]:checked").await;
-    follow(&browser, "main .primary").await;
+    follow_link(&browser, "main .primary").await;
     browser.shows("h1 ~ .badge", &["Paid", "Collected"]).await;
     service.shows(&format!("/api/v1{}", order.link), "\"paid_cents\":2400,\"due_cents\":0,").await;
 }
@@ -64,8 +59,8 @@ async fn ten_orders_are_packed_at_once(engine: Engine, way: Way) {
     service.shows("/desk/orders?tab=to-pack", ">10 orders<").await;
 
     sign_in_on_a_phone(&browser, &service).await;
-    follow(&browser, ".side [href='/desk/orders']").await;
-    follow(&browser, ".tabs [href$=to-pack]").await;
+    follow_link(&browser, ".side [href='/desk/orders']").await;
+    follow_link(&browser, ".tabs [href$=to-pack]").await;
     // Enter in a checkbox packs nothing.
     browser.walks_to("[name=order]").await;
     browser.presses(Key::Space).await;
@@ -80,11 +75,11 @@ async fn ten_orders_are_packed_at_once(engine: Engine, way: Way) {
         browser.says("output", "10 selected").await;
     }
     browser.assert_usable("desk-lists-selection").await;
-    follow(&browser, "[value=pack]").await;
+    follow_link(&browser, "[value=pack]").await;
     browser.says("#outcome strong", "10 orders were marked as packed.").await;
     browser.says(".empty strong", "Nothing to pack").await;
     browser.assert_usable("desk-lists-outcome").await;
-    follow(&browser, "#outcome [href*=slips]").await;
+    follow_link(&browser, "#outcome [href*=slips]").await;
     assert_eq!(browser.texts(".packing-slip").await.len(), 10);
     browser.assert_fits("desk-lists-slips").await;
 }
@@ -138,6 +133,6 @@ async fn each_slip_and_label_has_a_page_of_its_own_with_chromium_with_pdftotext(
     assert!(sheets.len() == 1 && sheets[0].1.starts_with("Picking list"), "{sheets:?}");
     open("bulk").await;
     browser.says("h1", "Cancel these 3 orders?").await;
-    follow(&browser, "main .primary").await;
+    follow_link(&browser, "main .primary").await;
     browser.says("#outcome strong", "3 orders were cancelled.").await;
 }
