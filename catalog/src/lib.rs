@@ -19,7 +19,6 @@ mod handover;
 mod http;
 mod imports;
 mod loader;
-mod old_formats;
 mod peers;
 mod restored;
 mod retirement;

@@ -2,9 +2,9 @@
 //!
 //! No stored field marks them: they are compared with the default opening stock.
 
-use crate::old_formats::is_former_sample_title;
 use crate::store::Store;
 use book_files::{Books, ReadOptions};
+use domain::old_formats::is_former_sample_title;
 use domain::{ItemId, ItemState};
 use replica::ReadError;
 use std::collections::BTreeMap;

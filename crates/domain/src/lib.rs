@@ -41,7 +41,7 @@ pub mod message;
 pub mod money;
 pub mod note;
 pub mod offers;
-mod old_formats;
+pub mod old_formats;
 pub mod online_payment;
 pub mod order;
 pub mod people;

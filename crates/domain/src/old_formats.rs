@@ -296,6 +296,24 @@ fn totals(text: &str) -> Option<ImportTotals> {
     }
 }
 
+/// Whether a sample book had this title in the opening stock of an earlier release.
+pub fn is_former_sample_title(id: ItemId, title: &str) -> bool {
+    const TITLES: [(u32, &str); 4] = [
+        (401, "Le Mystère de la chambre jaune"),
+        (402, "Das Kapital"),
+        (403, "Souvenirs entomologiques"),
+        (404, "Faust: Eine Tragödie"),
+    ];
+    TITLES.contains(&(id.0, title))
+}
+
+/// Leaves out of an order from the journals what its `stored` row can't have: releases up to 0.7 stored no other sales.
+pub fn reduce_to_stored(folded: &mut Order, stored: &Order) {
+    if stored.other_sales.is_empty() {
+        folded.other_sales.clear();
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

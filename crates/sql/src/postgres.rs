@@ -118,7 +118,7 @@ impl Postgres {
         }
         for (before, step) in steps.iter().enumerate().skip(version) {
             let after = before + 1;
-            // Releases up to 0.7.0 decide by `works_since` whether they can use the tables.
+            // `works_since` locks out every program that lacks this step.
             self.script(&format!("{step}; update version set version = {after}, works_since = {after}"))?;
         }
         self.commit()

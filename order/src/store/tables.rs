@@ -5,7 +5,6 @@ pub(super) mod customers;
 pub(super) mod events;
 pub(super) mod listing;
 mod machine;
-mod old_formats;
 
 use cluster::Tier;
 use domain::order::{ListPosition, Order};

@@ -110,7 +110,7 @@ impl Fold {
         let ListedOrder { stored, number, .. } = listed;
         let id = stored.order.id;
         if let Some(folded) = self.ledger.orders.get_mut(&id) {
-            super::old_formats::reduce_to_stored(&mut folded.order, &stored.order);
+            domain::old_formats::reduce_to_stored(&mut folded.order, &stored.order);
         }
         let folded = self.ledger.orders.get(&id);
         if folded != Some(stored) {
