@@ -5,8 +5,8 @@ use crate::icons::Icon;
 use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use askama::Template;
+use derive_more::Deref;
 use std::fmt::Display;
-use std::ops::Deref;
 use strum::{EnumIter, IntoEnumIterator as _};
 use text::Texts;
 use web::page::{Frame, private_page};
@@ -110,8 +110,10 @@ pub struct HintedButton {
 }
 
 /// Content that all pages of the desk share. It extends the [`Frame`] of every page, so templates call both `frame`.
+#[derive(Deref)]
 #[expect(clippy::struct_excessive_bools, reason = "each shows a part of some pages")]
 pub struct DeskFrame {
+    #[deref]
     frame: Frame,
     section: Section,
     /// The name that the operator gave at sign-in.
@@ -162,14 +164,6 @@ impl Desk {
             has_square_link: shop.square.is_on(),
             payment_trial: is_trial.then_some(trial),
         }
-    }
-}
-
-impl Deref for DeskFrame {
-    type Target = Frame;
-
-    fn deref(&self) -> &Frame {
-        &self.frame
     }
 }
 

@@ -3,8 +3,8 @@
 use crate::shard::{Shard, Write, Writes};
 use crate::{Fields, Kind, StoreError};
 use crdt::{Line, Object};
+use derive_more::Deref;
 use std::collections::BTreeMap;
-use std::ops::Deref;
 use std::sync::Arc;
 use tier_clients::objects::Author;
 use wire::cart::shop_actor;
@@ -122,18 +122,12 @@ pub(crate) fn shard_position(key: &str, shards: usize) -> usize {
 }
 
 /// A change of a table that is being made. As [`Contents`], it shows the table with the writes so far.
+#[derive(Deref)]
 pub struct Edit {
+    #[deref]
     contents: Contents,
     /// The writes to each shard.
     pub(crate) writes: Vec<Writes>,
-}
-
-impl Deref for Edit {
-    type Target = Contents;
-
-    fn deref(&self) -> &Contents {
-        &self.contents
-    }
 }
 
 impl Edit {

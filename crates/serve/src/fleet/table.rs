@@ -5,9 +5,9 @@ use crate::clock::{self, ClockJump};
 use crate::disk::DiskStatus;
 use crate::health::Ready;
 use cluster::{Member, ReplicaName};
+use derive_more::Display;
 use domain::timeouts::MAX_ROUND_TRIP;
 use serde_json::{Value, json};
-use std::fmt;
 use std::time::{Duration, Instant};
 use tokio::sync::{Notify, watch};
 
@@ -15,27 +15,20 @@ use tokio::sync::{Notify, watch};
 const GRACE: Duration = Duration::from_secs(10);
 
 /// The state of a member.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Display)]
 pub enum State {
     /// It was neither probed nor called yet.
+    #[display("has not been asked yet")]
     Unknown,
     /// It reports that it is ready for traffic.
+    #[display("is ready")]
     Ready,
     /// It responds, but is not ready for traffic, for this reason.
+    #[display("is not ready ({_0})")]
     NotReady(String),
     /// It does not respond. The text is the error.
+    #[display("is down ({_0})")]
     Down(String),
-}
-
-impl fmt::Display for State {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unknown => to.write_str("has not been asked yet"),
-            Self::Ready => to.write_str("is ready"),
-            Self::NotReady(reason) => write!(to, "is not ready ({reason})"),
-            Self::Down(reason) => write!(to, "is down ({reason})"),
-        }
-    }
 }
 
 /// A member and its last known state.

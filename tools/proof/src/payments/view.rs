@@ -2,6 +2,7 @@
 
 use super::provider::page_index;
 use super::scenario::{COPIES, DELIVERY_CENTS, Sale};
+use derive_more::Deref;
 use domain::booking::{Booking, Direction, Method};
 use domain::customer::{CustomerId, Handover, Payment, Terms};
 use domain::event::{Disposal, Event, EventKind, Return};
@@ -20,7 +21,6 @@ use parking_lot::Mutex;
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
 use std::hash::{Hash, Hasher};
-use std::ops::Deref;
 use std::sync::Arc;
 use uuid::Uuid;
 
@@ -231,21 +231,14 @@ pub(super) struct Content {
 }
 
 /// An order. Cheap to clone, compare and hash.
-#[derive(Clone)]
+#[derive(Clone, Deref)]
+#[deref(forward)]
 pub(super) struct View(Arc<Content>);
 
 impl View {
     /// Whether a replica with this order writes the event.
     pub(super) fn accepts(&self, kind: EventKind) -> bool {
         EventRequest::Record(kind, OperatorName::default()).decide(&self.order, ("", 0)).is_some()
-    }
-}
-
-impl Deref for View {
-    type Target = Content;
-
-    fn deref(&self) -> &Content {
-        &self.0
     }
 }
 
