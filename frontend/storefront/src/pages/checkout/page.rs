@@ -6,14 +6,15 @@ use super::form::{CheckoutForm, OPEN};
 use super::notice::{Comparison, Notice, Occasion};
 use super::summary::Summary;
 use super::waits::Waits;
-use super::{CheckoutVisit, Source};
+use super::{CheckoutVisit, Source, is_same_purchase};
 use crate::pages::discount::{self, CodeField, EnteredCode};
 use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
 use crate::pages::obstacles::{Obstacles, limit_ahead};
 use actix_web::HttpResponse;
 use askama::Template;
-use domain::customer::Handover;
-use domain::customer::Payment;
+use domain::HOUR_MS;
+use domain::customer::{Handover, Payment};
+use domain::order::Order;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pricing::Contents;
 use public_api::v1::Cart;
@@ -48,6 +49,8 @@ struct CheckoutPage<'a> {
     /// The idempotency key of the form.
     key: String,
     notice: Option<Notice>,
+    /// The page of the order that this checkout would repeat.
+    repeated_order: Option<String>,
     obstacles: Obstacles,
     /// Books that were in both carts, if a guest's cart has just been merged into a member's.
     merge: Option<Vec<MergeWords>>,
@@ -239,6 +242,7 @@ impl CheckoutVisit<'_> {
             token: shop.people.signer.form_token(&self.session),
             key: self.next_key(&occasion),
             notice,
+            repeated_order: self.repeated_order().map(Order::page_path),
             obstacles: self.obstacles(&cart, &occasion).await,
             merge: joined.map(|joined| words.describe_merge(texts, &cart, joined)),
             fields: CustomerFields::new(form, settings, texts, occasion.errors()),
@@ -322,6 +326,12 @@ impl CheckoutVisit<'_> {
         // A page in one language only has no menu of languages.
         let here = if frame.here.is_empty() { String::new() } else { self.source.href() };
         Frame { here, style: &CHECKOUT_STYLE_HREF, has_newsletter_form: false, ..frame }
+    }
+
+    /// Returns the visitor's latest order if it is this purchase, placed within the last hour. The browser's Back button leads here.
+    fn repeated_order(&self) -> Option<&Order> {
+        let is_recent = |order: &Order| serve::clock::now_ms().saturating_sub(order.created_ms) < HOUR_MS;
+        self.orders.first().filter(|order| is_recent(order) && is_same_purchase(&self.source, order))
     }
 
     /// Returns the key of the page's form. A single book keeps its key while it is the same purchase, because an earlier
