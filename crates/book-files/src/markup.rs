@@ -93,6 +93,8 @@ fn blocks(html: &str) -> Vec<String> {
         is_hidden = is_start && matches!(name.as_slice(), b"script" | b"style" | b"iframe" | b"noscript");
         if is_block(&name) {
             blocks.push(std::mem::take(&mut block));
+        } else if matches!(name.as_slice(), b"td" | b"th") {
+            block.push(' ');
         }
     }
     blocks.push(block);
@@ -134,6 +136,7 @@ mod tests {
             ("  two\n  words ", "two words"),
             ("Acme <brian@acme.example>", "Acme <brian@acme.example>"),
             ("<p>One &amp; a half.</p><p>Two<br/>three</p>", "One & a half.\nTwo\nthree"),
+            ("<table><tr><td>Pages</td><td>320</td></tr></table>", "Pages 320"),
             ("One.<P>Two<BR />three", "One.\nTwo\nthree"),
             ("<b>Bo</b>ld &eacute;t&#233; &#x263A;", "Bold été ☺"),
             ("<script>alert('<p>')</script>Safe<STYLE>p{}</style>.", "Safe."),

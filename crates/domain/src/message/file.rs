@@ -43,10 +43,10 @@ messages! {
             command " such as utf-8, windows-1250, iso-8859-2 or macintosh",
             de "Der Zeichensatz {name:?} ist nicht bekannt: Wählen Sie einen aus der Liste";
         WrongEncoding(name: String):
-            en "the file contains a character that isn’t valid in {name}. Retype the accented letters of this line, or save the file again as UTF-8. For an import of books, you can also choose the encoding",
+            en "the file contains a character that isn’t valid in {name}. Retype the accented letters of this line, or save the file again as UTF-8. If a whole file of books has another encoding, choose that one",
             desk " under “More options”",
             command " with --encoding",
-            de "Die Datei enthält ein Zeichen, das in {name} ungültig ist. Tippen Sie die Sonderzeichen dieser Zeile neu, oder speichern Sie die Datei erneut als UTF-8. Beim Import von Büchern können Sie den Zeichensatz auch unter „Weitere Optionen“ wählen";
+            de "Die Datei enthält ein Zeichen, das in {name} ungültig ist. Tippen Sie die Sonderzeichen dieser Zeile neu, oder speichern Sie die Datei erneut als UTF-8. Hat eine ganze Bücherliste einen anderen Zeichensatz, wählen Sie ihn unter „Weitere Optionen“";
         TooManyColumns(n: usize):
             en "the table has more than {n} columns. Delete the ones that you don’t need",
             de "Die Tabelle hat mehr als {n} Spalten. Löschen Sie die Spalten, die Sie nicht brauchen";

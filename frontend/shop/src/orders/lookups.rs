@@ -8,13 +8,12 @@
 use crate::people::accounts::comparison_form;
 use domain::account::Email;
 use domain::customer::Customer;
+use domain::fold::folded;
 use domain::order::Order;
 use domain::{OrderId, OrderNumber};
 use session::rate_limiter::GuessLimiter;
 use std::time::Duration;
 use store::{Kind, Store, StoreError, Table};
-use unicode_normalization::UnicodeNormalization as _;
-use unicode_normalization::char::is_combining_mark;
 
 /// Rate limit of lookups from one network address: burst, and interval of one more lookup. Order numbers are easy to guess.
 const LOOKUPS_PER_ADDRESS: (u32, Duration) = (30, Duration::from_secs(10));
@@ -42,8 +41,7 @@ impl FoundOrder {
 /// Compares names without regard to case, accents, punctuation and the sequence of words.
 fn is_same_name(one: &str, other: &str) -> bool {
     let words = |name: &str| {
-        let letters: String = name.nfkd().filter(|letter| !is_combining_mark(*letter)).collect();
-        let letters = letters.to_lowercase();
+        let letters = folded(name);
         let words = letters.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
         let mut words: Vec<String> = words.map(str::to_owned).collect();
         words.sort_unstable();
@@ -121,6 +119,6 @@ mod tests {
         for other in ["", "José", "José Núñez Díaz"] {
             assert!(!is_same_name("José Núñez", other), "{other}");
         }
-        assert!(is_same_name("?", "?") && !is_same_name("?", ""));
+        assert!(is_same_name("Clara Weiß", "clara weiss") && is_same_name("?", "?") && !is_same_name("?", ""));
     }
 }

@@ -59,8 +59,8 @@ texts! {
         number: en "Order number", de "Bestellnummer";
         lookup_button: en "Find order", de "Bestellung finden";
         lookup_guests_only:
-            en "Ordered without an account? Enter your order number and email address.",
-            de "Ohne Konto bestellt? Geben Sie Ihre Bestellnummer und Ihre E-Mail-Adresse ein.";
+            en "Ordered without an account? Enter the details of your order.",
+            de "Ohne Konto bestellt? Geben Sie die Angaben zu Ihrer Bestellung ein.";
         invalid_number: en "Enter an order number, such as B17.", de "Geben Sie eine Bestellnummer ein, etwa B17.";
         not_found:
             en "We couldn’t find an order with that number and email address.",
