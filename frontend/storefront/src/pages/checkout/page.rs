@@ -12,7 +12,7 @@ use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
 use crate::pages::obstacles::{Obstacles, limit_ahead};
 use actix_web::HttpResponse;
 use askama::Template;
-use domain::HOUR_MS;
+use domain::Fulfilment;
 use domain::customer::{Handover, Payment};
 use domain::order::Order;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -328,10 +328,10 @@ impl CheckoutVisit<'_> {
         Frame { here, style: &CHECKOUT_STYLE_HREF, has_newsletter_form: false, ..frame }
     }
 
-    /// Returns the visitor's latest order if it is this purchase, placed within the last hour. The browser's Back button leads here.
+    /// Returns the visitor's latest order if it is this purchase, and still in the shop. The browser's Back button leads here.
     fn repeated_order(&self) -> Option<&Order> {
-        let is_recent = |order: &Order| serve::clock::now_ms().saturating_sub(order.created_ms) < HOUR_MS;
-        self.orders.first().filter(|order| is_recent(order) && is_same_purchase(&self.source, order))
+        let is_open = |order: &Order| matches!(order.fulfilment(), Fulfilment::Placed | Fulfilment::Packed);
+        self.orders.first().filter(|order| is_open(order) && is_same_purchase(&self.source, order))
     }
 
     /// Returns the key of the page's form. A single book keeps its key while it is the same purchase, because an earlier
