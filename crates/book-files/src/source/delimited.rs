@@ -13,14 +13,14 @@ use std::io::{self, BufRead, Read};
 pub(super) struct Delimited<R> {
     reader: csv::Reader<Lines<R>>,
     record: StringRecord,
-    delimiter: u8,
 }
 
 impl<R: BufRead> Delimited<R> {
     pub(super) fn new(input: R, delimiter: u8) -> Self {
-        let lines = Lines { input: Bounded::new(input), text: Vec::new(), lacks_last_end: false, is_over: false };
+        let input = Bounded::new(input);
+        let lines = Lines { input, delimiter, text: Vec::new(), passed: 0, lacks_last_end: false, is_over: false };
         let reader = ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(lines);
-        Self { reader, record: StringRecord::new(), delimiter }
+        Self { reader, record: StringRecord::new() }
     }
 
     /// Reads the next row that is not blank; `None` at the end of the file.
@@ -32,37 +32,11 @@ impl<R: BufRead> Delimited<R> {
             if self.record.len() > MAX_COLUMNS && self.record.iter().skip(MAX_COLUMNS).any(|cell| !cell.is_empty()) {
                 return Err(Broken { line, reason: FileError::TooManyColumns(MAX_COLUMNS).into() });
             }
-            let cells = self.cells().ok_or_else(|| Broken { line, reason: FileError::MissingQuote(line).into() })?;
+            let cells = self.record.iter().take(MAX_COLUMNS).map(|cell| if cell == " \"\"" { "" } else { cell });
+            let cells = cells.map(str::to_owned).collect();
             return Ok(Some(Row { line, cells, whole: !self.reader.get_ref().lacks_last_end, ..Row::default() }));
         }
         Ok(None)
-    }
-
-    /// Returns the texts of the record's cells; `None` if a quote after a blank is not closed in this record.
-    ///
-    /// The parser takes such a quote for text, as in `1, "Austen, Jane"`, and splits the cell at each separator.
-    fn cells(&self) -> Option<Vec<String>> {
-        let mut parts = self.record.iter().take(MAX_COLUMNS);
-        let mut cells = Vec::with_capacity(self.record.len().min(MAX_COLUMNS));
-        while let Some(part) = parts.next() {
-            let mut cell = part.to_owned();
-            if part.starts_with(' ') && part.trim_start().starts_with('"') && self.is_verbatim(part) {
-                while cell.matches('"').count() % 2 == 1 {
-                    cell.push(self.delimiter.into());
-                    cell.push_str(parts.next()?);
-                }
-                if let Some(inner) = cell.trim().strip_circumfix('"', '"') {
-                    cell = inner.replace("\"\"", "\"");
-                }
-            }
-            cells.push(cell);
-        }
-        Some(cells)
-    }
-
-    /// Whether the file has this text as it is. The quotes of a cell that the parser has unquoted were doubled there.
-    fn is_verbatim(&self, text: &str) -> bool {
-        memchr::memmem::find(&self.reader.get_ref().text, text.as_bytes()).is_some()
     }
 
     /// Reads the next record, and returns the line in which it begins.
@@ -102,26 +76,38 @@ impl<R: BufRead> Delimited<R> {
 /// Passes on one line at a time, so that the parser never reads ahead. Each ends with `\n`, by which the parser counts lines.
 struct Lines<R> {
     input: Bounded<R>,
-    /// What was passed on since the row began.
+    delimiter: u8,
+    /// The lines since the row began.
     text: Vec<u8>,
+    /// The bytes of `text` that the parser has got.
+    passed: usize,
     /// Whether the file has ended in the middle of a line.
     lacks_last_end: bool,
     is_over: bool,
 }
 
-impl<R> Lines<R> {
+impl<R: BufRead> Lines<R> {
     fn begin_row(&mut self) {
         self.text.clear();
+        self.passed = 0;
         self.input.next_book();
     }
-}
 
-impl<R: BufRead> Read for Lines<R> {
-    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
-        let start = self.text.len();
-        let buffer = self.input.fill_buf()?;
-        let buffer = &buffer[..buffer.len().min(into.len())];
-        if let Some(end) = memchr::memchr2(b'\n', b'\r', buffer) {
+    fn append_line(&mut self) -> io::Result<()> {
+        loop {
+            let buffer = self.input.fill_buf()?;
+            if buffer.is_empty() {
+                self.is_over = self.text.len() == self.passed;
+                self.lacks_last_end |= !self.is_over;
+                self.text.extend((!self.is_over).then_some(b'\n'));
+                return Ok(());
+            }
+            let Some(end) = memchr::memchr2(b'\n', b'\r', buffer) else {
+                let length = buffer.len();
+                self.text.extend_from_slice(buffer);
+                self.input.consume(length);
+                continue;
+            };
             let is_return = buffer[end] == b'\r';
             self.text.extend_from_slice(&buffer[..end]);
             self.text.push(b'\n');
@@ -130,16 +116,34 @@ impl<R: BufRead> Read for Lines<R> {
             if is_return && self.input.fill_buf().is_ok_and(|next| next.starts_with(b"\n")) {
                 self.input.consume(1);
             }
-        } else if !buffer.is_empty() {
-            self.text.extend_from_slice(buffer);
-            self.input.consume(self.text.len() - start);
-        } else if self.text.last().is_some_and(|last| *last != b'\n') {
-            self.text.push(b'\n');
-            self.lacks_last_end = true;
-        } else {
-            self.is_over = true;
+            return Ok(());
         }
-        (&self.text[start..]).read(into)
+    }
+
+    /// Removes the blanks before a quoted cell, as in `1, "Austen, Jane"`, because the parser would take its quotes for text.
+    /// Inside a quoted cell, quotes come in pairs.
+    fn remove_blanks_before_quotes(&mut self) {
+        if memchr::memmem::find(&self.text[self.passed..], b" \"").is_none() {
+            return;
+        }
+        let line = self.text.split_off(self.passed);
+        for (place, part) in line.split_inclusive(|byte| *byte == self.delimiter).enumerate() {
+            let trimmed = part.trim_ascii_start();
+            let quotes = trimmed.iter().take_while(|byte| **byte == b'"').count();
+            self.text.extend_from_slice(if place > 0 && quotes % 2 == 1 { trimmed } else { part });
+        }
+    }
+}
+
+impl<R: BufRead> Read for Lines<R> {
+    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
+        if self.passed == self.text.len() {
+            self.append_line()?;
+            self.remove_blanks_before_quotes();
+        }
+        let length = (&self.text[self.passed..]).read(into)?;
+        self.passed += length;
+        Ok(length)
     }
 }
 
@@ -173,6 +177,8 @@ mod tests {
             read(r#"1, "Austen, ""Jane"", Miss",  "9,90""#),
             Ok(vec![(1, r#"1/Austen, "Jane", Miss/9,90"#.into())])
         );
+        let hard = "1, \"He said,\"\"yes\"\", \"\"no\"\"\", \"a, b\nc,\", \"\"";
+        assert_eq!(read(hard), Ok(vec![(1, "1/He said,\"yes\", \"no\"/a, b\nc,/".into())]));
         assert_eq!(read(r#"1," ""a",2"#), Ok(vec![(1, r#"1/ "a/2"#.into())]));
         assert_eq!(read("a\n1, \"Emma\n2,Kim\n").expect_err("open").line, 2);
     }

@@ -5,7 +5,7 @@ use super::delimited::Delimited;
 use super::workbook::{Rating, Sheet};
 use super::{Broken, Content, Row, Text};
 use crate::bad_row::io_message;
-use domain::message::ReadingNote;
+use domain::message::{FileError, Message, ReadingNote};
 use std::collections::VecDeque;
 use std::io::{BufRead, Cursor, Read as _};
 
@@ -104,10 +104,15 @@ fn rate_sheet(rows: &[Row], rule: &impl HeaderRule) -> Rating {
 fn open_text(Text { mut bytes, note }: Text, rule: &impl HeaderRule) -> Result<Rest, Broken> {
     let mut head = Vec::new();
     bytes.by_ref().take(MAX_HEAD).read_to_end(&mut head).map_err(|error| Broken::after(&head, io_message(error)))?;
+    let too_wide: Message = FileError::TooManyColumns(super::MAX_COLUMNS).into();
     let rate_delimiter = |delimiter: &u8| {
-        let mut rows = Delimited::new(head.as_slice(), *delimiter);
-        let rows: Vec<Row> = std::iter::from_fn(|| rows.next().ok().flatten()).take(HEAD_ROWS).collect();
-        find_header(&rows, rule).map(|(place, rating)| (rating, rows[place].cells.len()))
+        let mut reader = Delimited::new(head.as_slice(), *delimiter);
+        let mut is_too_wide = false;
+        let mut next = || reader.next().inspect_err(|broken| is_too_wide = broken.reason == too_wide).ok().flatten();
+        let rows: Vec<Row> = std::iter::from_fn(&mut next).take(HEAD_ROWS).collect();
+        let header = find_header(&rows, rule).map(|(place, rating)| (rating, rows[place].cells.len()));
+        // Too many columns are a better sign than a single one, and lead to the right error.
+        (header.filter(|(_, columns)| *columns > 1), is_too_wide, header)
     };
     // Reversed, so that the first of equal ones wins.
     let delimiter = DELIMITERS.into_iter().rev().max_by_key(rate_delimiter).unwrap_or(b',');

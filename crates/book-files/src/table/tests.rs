@@ -84,6 +84,7 @@ fn a_file_has_only_what_is_in_it() {
 fn rows_are_filled_and_empty_ones_ignored() {
     let books = good("isbn,title,price,units,\n\n9780306406157,A,1\n,,,,\n9780804429573,B,2,3,,\n");
     assert_eq!(books.iter().map(|book| book.units).collect::<Vec<_>>(), [None, Some(3)]);
+    assert!(wrong(&format!("isbn,title{}\n", ",note".repeat(999))).contains("more than 1000 columns"));
     assert!(wrong("isbn,title,price\n9780306406157,A,1,2\n").contains("4 fields, but the headings have 3"));
     assert!(wrong("isbn,title,price\n9780306406157,A").contains("incomplete"));
 }

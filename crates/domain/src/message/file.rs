@@ -57,8 +57,8 @@ messages! {
             en "the file is incomplete: it ends in the middle of this row",
             de "Die Datei ist unvollständig: Sie endet mitten in dieser Zeile";
         BookTooLarge(n: u64):
-            en "the entry for one book is over {n} MiB. A closing quotation mark or tag is probably missing",
-            de "Der Eintrag für ein Buch ist größer als {n} MiB. Vermutlich fehlt ein schließendes Anführungszeichen oder Tag";
+            en "a single entry is over {n} MiB. A closing quotation mark or tag is probably missing",
+            de "Ein einzelner Eintrag ist größer als {n} MiB. Vermutlich fehlt ein schließendes Anführungszeichen oder Tag";
         OpenQuote:
             en "a quotation mark in this line is never closed",
             de "Ein Anführungszeichen in dieser Zeile wird nie geschlossen";
