@@ -32,8 +32,7 @@ impl<R: BufRead> Delimited<R> {
             if self.record.len() > MAX_COLUMNS && self.record.iter().skip(MAX_COLUMNS).any(|cell| !cell.is_empty()) {
                 return Err(Broken { line, reason: FileError::TooManyColumns(MAX_COLUMNS).into() });
             }
-            let cells = self.record.iter().take(MAX_COLUMNS).map(|cell| if cell == " \"\"" { "" } else { cell });
-            let cells = cells.map(str::to_owned).collect();
+            let cells = self.record.iter().take(MAX_COLUMNS).map(str::to_owned).collect();
             return Ok(Some(Row { line, cells, whole: !self.reader.get_ref().lacks_last_end, ..Row::default() }));
         }
         Ok(None)
@@ -121,16 +120,19 @@ impl<R: BufRead> Lines<R> {
     }
 
     /// Removes the blanks before a quoted cell, as in `1, "Austen, Jane"`, because the parser would take its quotes for text.
-    /// Inside a quoted cell, quotes come in pairs.
     fn remove_blanks_before_quotes(&mut self) {
         if memchr::memmem::find(&self.text[self.passed..], b" \"").is_none() {
             return;
         }
         let line = self.text.split_off(self.passed);
-        for (place, part) in line.split_inclusive(|byte| *byte == self.delimiter).enumerate() {
-            let trimmed = part.trim_ascii_start();
-            let quotes = trimmed.iter().take_while(|byte| **byte == b'"').count();
-            self.text.extend_from_slice(if place > 0 && quotes % 2 == 1 { trimmed } else { part });
+        // Only a quoted cell lets a row go on in another line.
+        let mut is_in_quotes = self.text.iter().any(|byte| *byte != b'\n');
+        for part in line.split_inclusive(|byte| *byte == self.delimiter) {
+            let opens_quotes = !is_in_quotes && part.trim_ascii_start().starts_with(b"\"");
+            self.text.extend_from_slice(if opens_quotes { part.trim_ascii_start() } else { part });
+            if is_in_quotes || opens_quotes {
+                is_in_quotes ^= memchr::memchr_iter(b'"', part).count() % 2 == 1;
+            }
         }
     }
 }
