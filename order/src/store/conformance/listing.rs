@@ -57,6 +57,13 @@ impl Opened {
         self.replica.execute(command).await.expect("written");
     }
 
+    async fn relist(&self) {
+        for order in self.store.unlisted_orders(9).await.expect("read") {
+            self.execute(Command::Relist(order)).await;
+        }
+        self.execute(self.missing_terms().await).await;
+    }
+
     async fn place(&self, number: u64, steps: &[Fulfilment]) {
         let mut recorded = order(number);
         for to in steps {
@@ -247,6 +254,8 @@ async fn fill_file(engine: &Engine, directory: &std::path::Path) {
 /// Undoes the migrations that came after those of the lists.
 const WITHOUT_ROW_CHANGES: &str =
     "drop trigger customer_is_added; drop trigger customer_is_changed; drop table row_change";
+const WITH_FULFILMENT: &str =
+    "alter table orders add column fulfilment text; create index orders_by_fulfilment on orders (fulfilment)";
 
 #[tokio::test]
 async fn terms_without_a_period_are_found_after_the_update() {
@@ -261,12 +270,9 @@ async fn terms_without_a_period_are_found_after_the_update() {
     let downgrade =
         "create table earlier as select term, created_ms, number from customer_term; drop table customer_term;
         alter table earlier rename to customer_term; pragma user_version = 11";
-    change_file(directory.path(), &format!("{WITHOUT_ROW_CHANGES}; {downgrade}"));
+    change_file(directory.path(), &format!("{WITH_FULFILMENT}; {WITHOUT_ROW_CHANGES}; {downgrade}"));
     let tier = open(&engine, directory.path());
-    for order in tier.store.unlisted_orders(9).await.expect("read") {
-        tier.execute(Command::Relist(order)).await;
-    }
-    tier.execute(tier.missing_terms().await).await;
+    tier.relist().await;
     assert_eq!(tier.found("ada").await, [70, 1]);
     tier.check_and_stop().await;
 }
@@ -281,15 +287,14 @@ async fn terms_sorted_by_month_are_found_after_the_update() {
     }
     tier.execute(tier.missing_terms().await).await;
     tier.check_and_stop().await;
-    change_file(
-        directory.path(),
-        "update customer_term set period = created_ms / 2592000000; pragma user_version = 16",
-    );
+    let downgrade = "update customer_term set period = created_ms / 2592000000; pragma user_version = 16";
+    change_file(directory.path(), &format!("{WITH_FULFILMENT}; {downgrade}"));
     let file = rusqlite::Connection::open(directory.path().join("data/orderA/order.db")).expect("opens");
     assert_eq!(crate::store::tables::check::check(&file).expect("read").differences, [""; 0]);
     drop(file);
 
     let tier = open(&engine, directory.path());
+    tier.relist().await;
     assert_eq!(tier.found("ada").await, [20_000, 1]);
     tier.check_and_stop().await;
 }
@@ -301,7 +306,7 @@ async fn orders_of_an_earlier_version_are_listed_and_indexed() {
     let downgrade = "drop table list_row; drop table tally; drop table title_word; drop table customer_term;
         drop index orders_unlisted; drop index customer_unindexed; alter table orders drop column listing;
         alter table customer drop column terms; alter table customer drop column is_searched; pragma user_version = 10";
-    change_file(directory.path(), &format!("{WITHOUT_ROW_CHANGES}; {downgrade}"));
+    change_file(directory.path(), &format!("{WITH_FULFILMENT}; {WITHOUT_ROW_CHANGES}; {downgrade}"));
     let tier = open(&engine, directory.path());
     tier.place(2, &[Fulfilment::Packed]).await;
     assert_eq!(tier.store.unlisted_orders(9).await.expect("read"), [order_id(1)]);
