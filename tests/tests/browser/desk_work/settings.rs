@@ -32,7 +32,7 @@ async fn owner_fills_in_rows(way: Way) {
     browser.resize(390, 800).await;
     let opens = async |section: &str| {
         browser.clicks(".side a[href='/desk/settings']").await;
-        browser.clicks(&format!(".settings-index #{section} a")).await;
+        browser.clicks(&format!(".settings-index a[href='/desk/settings/{section}']")).await;
         wait_for_script().await;
     };
     opens("shop").await;
@@ -56,7 +56,7 @@ async fn owner_fills_in_rows(way: Way) {
     browser.says("#why", "Saved.").await;
     assert_eq!(value_of(&browser, "[name='delivery.shown']").await, "CH 12.00; 0.00 from 75.00");
 
-    opens("vat").await;
+    opens("tax").await;
     browser.clicks("#vat-1-class [value='+']").await;
     browser.types("#vat-1-new_class", "Maps").await;
     browser.types("#vat-1-rate", &format!("8,1{ENTER}")).await;
