@@ -27,7 +27,10 @@ async fn buy_now_orders_that_book_for_a_customer_and_leaves_the_cart_alone() {
     assert_eq!(browser.orders(TWO_COPIES, &page, &[]).await.header("location"), bought.header("location"));
     assert_eq!((stage.world.orders(), stage.world.sold(1), stage.world.sold(3)), (1, 2, 0));
     // The browser's Back button loads a new form.
-    assert!(browser.opens(TWO_COPIES).await.body.contains("get it twice") && !page.body.contains("get it twice"));
+    assert!(
+        browser.opens(TWO_COPIES).await.body.contains("already ordered this")
+            && !page.body.contains("already ordered this")
+    );
     assert!(browser.opens("/books/1").await.body.contains("class=\"count\">1<"));
     assert_eq!(quantities(&browser.opens("/cart").await), [(3, 1)]);
     assert_eq!(browser.opens("/checkout?book=999").await.status, 404);

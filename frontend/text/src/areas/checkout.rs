@@ -33,9 +33,7 @@ texts! {
                 Other: "Von {n} Büchern haben wir nicht genug Exemplare. Es wurde nichts bestellt",
             };
         only_left(left): en "Only {left} left.", de "Nur noch {left} vorrätig.";
-        already_ordered:
-            en "You’ve already ordered this book. If you order again, you’ll get it twice.",
-            de "Sie haben dieses Buch bereits bestellt. Wenn Sie es noch einmal bestellen, erhalten Sie es doppelt.";
+        already_ordered: en "You’ve already ordered this book.", de "Sie haben dieses Buch bereits bestellt.";
         see_order: en "View your order", de "Zu Ihrer Bestellung";
         review: en "Please check your order again", de "Bitte prüfen Sie Ihre Bestellung noch einmal";
         new_total(total):

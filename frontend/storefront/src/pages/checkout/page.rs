@@ -328,10 +328,10 @@ impl CheckoutVisit<'_> {
         Frame { here, style: &CHECKOUT_STYLE_HREF, has_newsletter_form: false, ..frame }
     }
 
-    /// Returns the visitor's latest order if it is this purchase, and still in the shop. The browser's Back button leads here.
+    /// Returns a recent order of the visitor that is this purchase, and is still in the shop. The browser's Back button leads here.
     fn repeated_order(&self) -> Option<&Order> {
         let is_open = |order: &Order| matches!(order.fulfilment(), Fulfilment::Placed | Fulfilment::Packed);
-        self.orders.first().filter(|order| is_open(order) && is_same_purchase(&self.source, order))
+        self.orders.iter().find(|order| is_open(order) && is_same_purchase(&self.source, order))
     }
 
     /// Returns the key of the page's form. A single book keeps its key while it is the same purchase, because an earlier
