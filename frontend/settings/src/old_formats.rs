@@ -6,18 +6,20 @@ use crate::record::{self, TEXT};
 use crate::secret::SECRETS;
 use domain::address::AddressFormat;
 use domain::customer::Country;
-use store::{Edit, ObjectsError, StoreError};
+use store::{Contents, Edit};
 
 impl SettingsStore {
-    /// Encrypts the secrets that are stored as plain text under their setting's name. Until then they are read like any other
-    /// setting, unless an encrypted text exists.
-    pub async fn encrypt_plain_secrets(&self) -> Result<(), StoreError> {
-        // Without a quorum, a plain secret may be one that has been replaced.
-        let table = self.certain_contents().await.ok_or(ObjectsError::Unreachable)?;
-        if SECRETS.iter().any(|secret| table.has(&TEXT, secret.setting.name())) {
-            self.change(|edit| encrypt(edit, &self.cipher)).await?;
+    /// Encrypts the secrets that release 0.2 stored as plain text under their setting's name. Until then they are read like any
+    /// other setting, unless an encrypted text exists.
+    ///
+    /// A replica that was away can bring one back at any time, so this follows each read that a quorum has confirmed. Without a
+    /// quorum, a plain secret may be one that has been replaced.
+    pub(crate) async fn encrypt_plain_secrets(&self, table: &Contents) {
+        if SECRETS.iter().any(|secret| table.has(&TEXT, secret.setting.name()))
+            && let Err(error) = self.change(|edit| encrypt(edit, &self.cipher)).await
+        {
+            tracing::warn!(%error, "a secret setting is not encrypted yet");
         }
-        Ok(())
     }
 }
 
@@ -43,7 +45,6 @@ pub(crate) fn saved_postal_code(country: Country, word: &str) -> Option<String> 
 mod tests {
     use super::*;
     use crate::Setting;
-    use store::Contents;
 
     #[test]
     fn a_plain_password_is_read_before_and_after_two_frontends_encrypt_it() {

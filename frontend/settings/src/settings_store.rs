@@ -149,11 +149,13 @@ impl SettingsStore {
         drop(self.cached.subscribe().wait_for(is_set_up).await);
     }
 
-    /// Reads the settings periodically. Never returns, unless the shop has no carts.
+    /// Reads the settings periodically, and encrypts plain secrets. Never returns, unless the shop has no carts.
     pub async fn keep_current(&self) {
         while !self.store.is_none() {
             tokio::time::sleep(if self.table.is_confirmed() { REFRESH_INTERVAL } else { RETRY_INTERVAL }).await;
-            self.refresh().await;
+            if let Some(table) = self.certain_contents().await {
+                self.encrypt_plain_secrets(&table).await;
+            }
         }
     }
 

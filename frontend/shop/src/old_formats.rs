@@ -37,11 +37,9 @@ pub(crate) async fn rewrite(shop: Arc<Shop>) {
 }
 
 async fn run_steps(shop: &Shop) -> Result<(), Problem> {
-    // 1. Release 0.2 stored the mail server's password as plain text.
-    shop.settings.encrypt_plain_secrets().await?;
-    // 2. Up to release 0.4, the staff picks and the text about the shop were settings.
+    // 1. Up to release 0.4, the staff picks and the text about the shop were settings.
     shop.pages.take_over_settings().await?;
-    // 3. An account of release 0.1 is found only under the spelling of its sign-up.
+    // 2. An account of release 0.1 is found only under the spelling of its sign-up.
     add_account_references(shop).await
 }
 
