@@ -185,7 +185,7 @@ fn assert_in_time(answer: &Answer) {
     assert!(answer.took < SECOND, "an outage is reported within a second: {answer}");
 }
 
-fn assert_error_page(page: &Answer) {
+fn assert_error_page(page: &Answer, limit: Duration) {
     assert_eq!(page.status, 503, "{page}");
     assert!(page.header("content-type").starts_with("text/html"), "{page}");
     assert!(!page.header("retry-after").is_empty(), "{page}");
@@ -194,8 +194,7 @@ fn assert_error_page(page: &Answer) {
         "it says what to do: {page}"
     );
     assert!(!page.text.contains("validation_code"), "no JSON for people: {page}");
-    // The checkout first looks for an earlier order of its form, and so it waits for the order replicas twice.
-    assert!(page.took < 2 * SECOND, "an outage is reported promptly: {page}");
+    assert!(page.took < limit, "an outage is reported within {limit:?}: {page}");
 }
 
 /// Checks that purchases are refused quickly while the shop can't sell, both single and concurrent ones.
@@ -233,7 +232,8 @@ async fn buy_without_order_replicas_is_503_within_a_second() {
     shop.kill("orderA").await;
     shop.kill("orderB").await;
     assert_quick_refusals(&shop).await;
-    assert_error_page(&customer.checks_out("/checkout?book=3", &form).await);
+    // The checkout first looks for an earlier order of its form, and so it waits for the order replicas twice.
+    assert_error_page(&customer.checks_out("/checkout?book=3", &form).await, 2 * SECOND);
     // Customers can still look at books.
     customer.looks_up(5).await.expect("the catalogs are up");
     customer.opens("/books/6").await.has_status(200);
@@ -259,7 +259,7 @@ async fn buy_without_catalogs_is_503_within_a_second() {
     let unknown = customer.looks_up(7).await.expect_err("no catalog is up");
     unknown.fails(503, "");
     assert_in_time(&unknown);
-    assert_error_page(&customer.opens("/books/8").await);
+    assert_error_page(&customer.opens("/books/8").await, SECOND);
     customer.looks_up(1).await.expect("it is in the cache");
     assert_in_time(customer.get("/lookup?id=1").await.has_status(200));
     assert_in_time(customer.get("/search?q=xen").await.has_status(503));
