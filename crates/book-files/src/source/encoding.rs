@@ -10,7 +10,7 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use quick_xml::events::Event;
 use std::io::{self, BufRead, Read};
 
-/// Maximum bytes of a file that are searched for words that are not ASCII. Later ones are refused unless they are UTF-8.
+/// Maximum bytes of a file that are searched for words that are not ASCII. Without any, the file is read as UTF-8.
 const MAX_SEARCHED: u64 = 32 << 20;
 /// The bytes of such words that are enough for a guess.
 const SAMPLE: usize = 64 * 1024;
