@@ -3,7 +3,7 @@
 use crate::https::warn_of_unserved_address;
 use crate::out::say;
 use crate::shop::Shop;
-use cluster::{Host, Member, Roster, Tier};
+use config::{Host, Member, Roster, Tier};
 use serde::de::DeserializeOwned;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::time::{Duration, Instant};

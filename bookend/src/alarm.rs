@@ -3,7 +3,7 @@
 use crate::out::{say, warn};
 use crate::shell::quoted;
 use crate::shop::Shop;
-use cluster::{Roster, Tier};
+use config::{Roster, Tier};
 use domain::calendar::duration_text;
 use futures::future::join_all;
 use serve::Certificate;

@@ -11,7 +11,7 @@ use crate::out::{say, warn};
 use crate::shell::{quoted, quoted_path, write_script};
 use crate::shop::{Shop, failed, failed_at};
 use clap::ValueEnum;
-use cluster::Roster;
+use config::Roster;
 use serve::command_line::Fatal;
 use std::fs::{self, File};
 use std::io::Write as _;

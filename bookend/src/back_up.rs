@@ -31,7 +31,7 @@ use backup::folder::{UsedFolder, is_same_disk};
 use backup::status::{BackupFailure, BackupStage, BackupStatus, StatusWriter};
 use backup::{BackupReader, BackupWriter, Header, Recipients};
 use clap::Args;
-use cluster::{Roster, Secrets};
+use config::{Roster, Secrets};
 use serve::clock;
 use serve::command_line::Fatal;
 use std::fs::{self, File};

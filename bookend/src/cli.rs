@@ -14,7 +14,7 @@ use crate::{
     wrong_folder,
 };
 use clap::{Args, Parser, Subcommand};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use serve::command_line::{Fatal, ShopArgs};
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -34,7 +34,7 @@ struct Cli {
     shop: ShopArgs,
     /// This machine's address in env.cfg, if it is not assigned to a local interface
     #[arg(long, env = "MACHINE_IP", value_name = "ADDRESS", global = true)]
-    machine: Option<cluster::Host>,
+    machine: Option<config::Host>,
     /// Act on this machine only. Without it, commands reach the other machines in env.cfg over SSH
     #[arg(long, global = true)]
     here: bool,
@@ -200,7 +200,7 @@ enum Host {
     /// Let `up` and `reload` start new replicas on another machine over SSH. The machine must be listed in env.cfg
     Add {
         /// The address of the machine in env.cfg
-        address: cluster::Host,
+        address: config::Host,
     },
     /// Choose whether this machine's replicas start at boot
     ///

@@ -1,7 +1,7 @@
 //! Finds data with which the replicas would refuse to start, before any of them starts or new secrets are created.
 
 use crate::shop::{Shop, failed};
-use cluster::Roster;
+use config::Roster;
 use replica::{DataPlace, Kind};
 use serve::command_line::Fatal;
 

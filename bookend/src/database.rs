@@ -4,7 +4,7 @@ use crate::back_up::{BackupArgs, back_up};
 use crate::data_checks::blocking;
 use crate::out::say;
 use crate::shop::Shop;
-use cluster::{Member, Roster, StoreAddress, Tier};
+use config::{Member, Roster, StoreAddress, Tier};
 use replica::{DataPlace, OpenError, Shared};
 use serve::command_line::Fatal;
 use std::time::{Duration, Instant};

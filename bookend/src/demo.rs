@@ -1,6 +1,6 @@
 //! `bookend demo`: a temporary shop with sample traffic, whose **System** page can stop, kill and start its replicas.
 //!
-//! The file [`Paths::demo`](cluster::Paths::demo) gives the frontend those controls. The replicas have no supervisors, so a killed
+//! The file [`Paths::demo`](config::Paths::demo) gives the frontend those controls. The replicas have no supervisors, so a killed
 //! one stays down.
 
 mod traffic;
@@ -11,7 +11,7 @@ use crate::out::say;
 use crate::sandbox::{REPLICAS, with_temporary_shop};
 use crate::shop::{Shop, failed, failed_at};
 use crate::start;
-use cluster::{Roster, Secrets, Tier};
+use config::{Roster, Secrets, Tier};
 use launch::TemporaryShop;
 use serve::command_line::Fatal;
 use std::convert::Infallible;

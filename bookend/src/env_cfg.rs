@@ -36,7 +36,7 @@ impl Shop {
         // The last start had a file of its own, which a template must not replace.
         let copy = fs::read_to_string(self.paths.root().join(COPY)).ok().filter(|copy| !copy.trim().is_empty());
         let settings = copy.as_deref().unwrap_or(settings);
-        cluster::write_secret(self.paths.root(), "env.cfg", settings).map_err(crate::shop::failed)?;
+        config::write_secret(self.paths.root(), "env.cfg", settings).map_err(crate::shop::failed)?;
         self.env_cfg = self.paths.env_cfg();
         if copy.is_some() {
             warn(format_args!("Note: {} now has the settings from the shop's last start.", self.env_cfg.display()));
@@ -50,7 +50,7 @@ impl Shop {
         let copy = fs::read_to_string(self.paths.root().join(COPY)).unwrap_or_default();
         if copy.trim_end() != text.trim_end()
             && self.env_cfg != self.paths.env_cfg()
-            && let Err(error) = cluster::write_secret(self.paths.root(), COPY, &text)
+            && let Err(error) = config::write_secret(self.paths.root(), COPY, &text)
         {
             warn(format_args!("Warning: the data directory has no current copy of env.cfg: {error}."));
         }
@@ -109,7 +109,7 @@ fn with_ports_from(first: u16) -> String {
 #[cfg(test)]
 mod tests {
     use super::{DEFAULT, FIRST_PORT, PORTS, with_ports_from};
-    use cluster::Roster;
+    use config::Roster;
     use std::path::Path;
 
     #[test]

@@ -1,6 +1,6 @@
 //! Changes lines of an `env.cfg`, and leaves all others as they are. Pure.
 
-use cluster::{ReplicaName, StoreAddress, Tier};
+use config::{ReplicaName, StoreAddress, Tier};
 use std::collections::BTreeSet;
 
 /// Gives all replicas an address of this machine, and ports that differ. The first frontend listens at all addresses.
@@ -46,7 +46,7 @@ pub(crate) fn with_unattended_settings(text: &str, original: &str, can_change: b
             ["backup_", "alarm_", "heartbeat_", "url", "listen_at_url"].iter().any(|prefix| key.starts_with(prefix));
         let longer = format!("{}\n{line}\n", merged.trim_end());
         // These don't fit every shop.
-        let is_fitting_acme = key.starts_with("acme") && cluster::Roster::parse(&longer, "".as_ref()).is_ok();
+        let is_fitting_acme = key.starts_with("acme") && config::Roster::parse(&longer, "".as_ref()).is_ok();
         if own.is_empty() && (is_unattended || is_fitting_acme) && can_change {
             merged = longer;
             additions.push(key);

@@ -2,7 +2,7 @@
 
 use crate::out::say;
 use crate::shop::Shop;
-use cluster::{Member, ReplicaName, Roster, Tier};
+use config::{Member, ReplicaName, Roster, Tier};
 use domain::handover::HandoverStatus;
 use futures::future::join_all;
 use serve::Caller;

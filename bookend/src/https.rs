@@ -3,7 +3,7 @@
 use crate::out::{say, warn};
 use crate::shop::{Shop, failed};
 use acme::Renewer;
-use cluster::{Host, Member, Roster, Tier};
+use config::{Host, Member, Roster, Tier};
 use serve::command_line::Fatal;
 use serve::server::check_public_port;
 use serve::{Certificate, clock};

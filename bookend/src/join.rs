@@ -8,7 +8,7 @@ use crate::out::say;
 use crate::shop::{Shop, failed};
 use crate::signals::Signals;
 use actix_web::web::{self, Data, Json};
-use cluster::{Host, Member, ReplicaName, Secrets, Tier};
+use config::{Host, Member, ReplicaName, Secrets, Tier};
 use derive_more::Display;
 use serde_json::Value;
 use serve::command_line::Fatal;

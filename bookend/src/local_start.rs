@@ -4,7 +4,7 @@ use crate::out::say_of;
 use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed};
 use clap::{Args, ValueEnum};
-use cluster::{Member, ReplicaName, Roster, Tier};
+use config::{Member, ReplicaName, Roster, Tier};
 use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
 use std::io::ErrorKind;

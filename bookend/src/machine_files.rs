@@ -2,7 +2,7 @@
 
 use crate::out::warn;
 use crate::shop::{Shop, failed, failed_at};
-use cluster::{CertificateFiles, Restore, Roster, SECRET_FILES, Secrets, write_secret};
+use config::{CertificateFiles, Restore, Roster, SECRET_FILES, Secrets, write_secret};
 use replica::DataPlace;
 use serde::{Deserialize, Serialize};
 use serve::command_line::Fatal;

@@ -8,7 +8,7 @@ use crate::out::{say, say_of, warn};
 use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed, failed_at};
 use crate::ssh::{Machine, ProgramCopy, SHOPS};
-use cluster::{ClusterId, Host, Member, ReplicaName, Roster, Tier, machines};
+use config::{ClusterId, Host, Member, ReplicaName, Roster, Tier, machines};
 use futures::future::join_all;
 use serve::command_line::Fatal;
 use serve::version::VERSION;

@@ -3,7 +3,7 @@
 use crate::opener::Opener;
 use crate::out::{say, warn};
 use crate::shop::Shop;
-use cluster::{Member, Roster};
+use config::{Member, Roster};
 use serve::command_line::{Fatal, LOOKUP_INTERVAL};
 use std::time::Instant;
 

@@ -2,7 +2,7 @@
 
 use crate::out::{say, say_of};
 use crate::shop::{Shop, failed, failed_at};
-use cluster::{Member, Roster, Tier};
+use config::{Member, Roster, Tier};
 use serve::command_line::Fatal;
 use std::fs;
 use std::io::ErrorKind;

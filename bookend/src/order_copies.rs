@@ -5,7 +5,7 @@
 use crate::out::say_of;
 use crate::readiness::READY_WITHIN;
 use crate::shop::Shop;
-use cluster::{Member, ReplicaName, Roster, Tier};
+use config::{Member, ReplicaName, Roster, Tier};
 use domain::timeouts;
 use futures::future::join_all;
 use serve::command_line::Fatal;

@@ -5,7 +5,7 @@ use crate::out::warn;
 use crate::programs::{KeptProgram, Programs};
 use crate::shop::Shop;
 use clap::Parser;
-use cluster::Roster;
+use config::Roster;
 use futures::future::join_all;
 use serve::command_line::{Fatal, ShopArgs};
 use serve::version::VERSION;

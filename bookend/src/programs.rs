@@ -132,7 +132,7 @@ impl Programs {
         let expired =
             || self.previous().filter(|previous| age(previous) > Some(Duration::from_hours(24 * ROLLBACK_DAYS)));
         let has_clock_jumped =
-            self.directory.parent().is_some_and(|data| cluster::Paths::new(data).clock_jump().exists());
+            self.directory.parent().is_some_and(|data| config::Paths::new(data).clock_jump().exists());
         if !has_clock_jumped
             && let Ok(lock) = File::open(&self.directory)
             && lock.try_lock().is_ok()

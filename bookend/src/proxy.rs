@@ -14,7 +14,7 @@ mod site;
 use crate::out::{say, warn};
 use crate::shop::Shop;
 use clap::{Args, Subcommand};
-use cluster::{CertificateFiles, Member, Roster, ShopUrl};
+use config::{CertificateFiles, Member, Roster, ShopUrl};
 use keepalived::{Interface, SharedAddress};
 use network::Network;
 use serve::command_line::Fatal;

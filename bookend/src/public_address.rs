@@ -4,7 +4,7 @@ use crate::env_cfg_edits::{with_setting, without_keys};
 use crate::out::{say, warn};
 use crate::shop::{Shop, failed_at};
 use clap::Args;
-use cluster::{Roster, ShopUrl, Tier};
+use config::{Roster, ShopUrl, Tier};
 use serve::command_line::Fatal;
 use std::fs;
 

@@ -2,7 +2,7 @@
 
 use crate::out::{say, warn};
 use crate::shop::Shop;
-use cluster::{Member, Roster, Secrets, Tier};
+use config::{Member, Roster, Secrets, Tier};
 use domain::timeouts;
 use futures::future::join_all;
 use serde_json::Value;

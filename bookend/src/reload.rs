@@ -11,7 +11,7 @@ use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed};
 use crate::stop::STOPS_WITHIN;
 use clap::ValueEnum;
-use cluster::{Member, ReplicaName, Roster, Tier};
+use config::{Member, ReplicaName, Roster, Tier};
 use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
 use std::time::{Duration, Instant};

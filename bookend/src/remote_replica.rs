@@ -5,7 +5,7 @@ use crate::shop::Shop;
 use crate::signals::Signals;
 use crate::ssh::Machine;
 use clap::{Parser, Subcommand};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use serve::command_line::{self, Fatal, ShopArgs};
 use std::ffi::OsString;
 use std::fs::{self, File};

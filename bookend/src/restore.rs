@@ -21,7 +21,7 @@ use crate::store::Location;
 use backup::{Header, PrivateKeys};
 use catalog::LaterSales;
 use clap::Args;
-use cluster::{ClusterId, Restore, Roster, Tier};
+use config::{ClusterId, Restore, Roster, Tier};
 use domain::MINUTE_MS;
 use domain::calendar::{duration_text, utc_text};
 use futures::future::join_all;
@@ -308,7 +308,7 @@ pub(crate) async fn replace_data(
     let targets = Targets::choose(&shop, &shop.roster()?)?;
     let lines = fs::read_to_string(shop.paths.secrets().join(Restore::FILE)).unwrap_or_default();
     let lines = with_restore(&lines, lost_from_ms.unwrap_or(header.at_ms));
-    cluster::write_secret(&shop.paths.secrets(), Restore::FILE, &lines).map_err(failed)?;
+    config::write_secret(&shop.paths.secrets(), Restore::FILE, &lines).map_err(failed)?;
     let loaded = blocking(move || targets.load(&shop, &input, &later)).await?;
     for (title, copies) in loaded.catalog.shortfalls {
         warn(format_args!(

@@ -3,7 +3,7 @@
 use crate::data_checks::blocking;
 use crate::out::say;
 use crate::shop::{Shop, failed};
-use cluster::{Roster, StoreAddress, Tier};
+use config::{Roster, StoreAddress, Tier};
 use serve::command_line::{Fatal, ShopArgs};
 
 /// Runs the command on a closed shop.

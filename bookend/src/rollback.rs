@@ -15,7 +15,7 @@ use crate::update::encryption;
 use crate::{other_version, restore};
 use backup::Header;
 use clap::Args;
-use cluster::Secrets;
+use config::Secrets;
 use loss::Loss;
 use replica::DataPlace;
 use serve::command_line::Fatal;

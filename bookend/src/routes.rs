@@ -1,6 +1,6 @@
 //! `bookend routes`: all HTTP operations of each tier, as JSON.
 
-use cluster::Tier;
+use config::Tier;
 use serve::endpoint::{self, Listed};
 use serve::health;
 use std::collections::BTreeMap;

@@ -6,7 +6,7 @@ use crate::shop::Shop;
 use crate::signals::Signals;
 use crate::start::OpenArgs;
 use crate::{sample_client, start, stop, update};
-use cluster::Tier;
+use config::Tier;
 use serve::command_line::Fatal;
 use std::process::ExitCode;
 use std::time::Duration;

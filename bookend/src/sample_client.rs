@@ -2,7 +2,7 @@
 
 use crate::out::{say, warn};
 use crate::shop::Shop;
-use cluster::{Member, Roster, Tier};
+use config::{Member, Roster, Tier};
 use public_api::classic::{Bought, Item, Items};
 use reqwest::Method;
 use serde::de::DeserializeOwned;

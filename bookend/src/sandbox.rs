@@ -9,7 +9,7 @@ use crate::shop::{Shop, failed};
 use crate::signals::Signals;
 use crate::{start, stop};
 use clap::Args;
-use cluster::Tier;
+use config::Tier;
 use launch::TemporaryShop;
 use serve::command_line::{Fatal, ShopArgs};
 use std::ffi::OsString;

@@ -3,7 +3,7 @@
 use crate::data_checks::blocking;
 use crate::out::say;
 use crate::shop::{Shop, failed};
-use cluster::{Replaceable, Secrets};
+use config::{Replaceable, Secrets};
 use serve::command_line::Fatal;
 
 /// Records in all data that it belongs to the secrets in the data directory, which are created if they are missing.

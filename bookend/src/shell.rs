@@ -16,5 +16,5 @@ pub(crate) fn quoted_path(path: &Path) -> String {
 /// Writes a script that only its owner can read and run. It replaces an older one in one step, which may be running.
 pub(crate) fn write_script(path: &Path, text: &str) -> io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
-    cluster::replace_file(path, text.as_bytes(), 0o700)
+    config::replace_file(path, text.as_bytes(), 0o700)
 }

@@ -2,7 +2,7 @@
 
 use crate::environment::Variables;
 use crate::out::say_of;
-use cluster::{Host, Member, Paths, ReplicaName, Roster, Tier};
+use config::{Host, Member, Paths, ReplicaName, Roster, Tier};
 use domain::timeouts;
 use futures::future::join_all;
 use launch::{ALONE, Program, RunDir, RunLock, SUPERVISE};
@@ -169,5 +169,5 @@ pub(crate) fn failed(reason: impl ToString) -> Fatal {
 
 /// Converts the error of a file or directory.
 pub(crate) fn failed_at(path: &Path) -> impl Fn(std::io::Error) -> Fatal + '_ {
-    move |error| failed(cluster::path_error(path, &error))
+    move |error| failed(config::path_error(path, &error))
 }

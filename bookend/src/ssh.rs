@@ -11,7 +11,7 @@ use crate::environment::SETTINGS;
 use crate::out::say_of;
 use crate::shell::quoted;
 use crate::shop::{failed, failed_at};
-use cluster::{ClusterId, Host, ReplicaName, Ssh};
+use config::{ClusterId, Host, ReplicaName, Ssh};
 use serve::command_line::Fatal;
 use std::fs::File;
 use std::io::{BufWriter, Write as _};

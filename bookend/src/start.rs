@@ -25,7 +25,7 @@ use crate::ssh::Machine;
 use crate::update::{self, UpdateArgs};
 use crate::{autostart, package, path_command};
 use clap::Args;
-use cluster::{Host, Member, ReplicaName, Roster, Secrets, Tier};
+use config::{Host, Member, ReplicaName, Roster, Secrets, Tier};
 use futures::future::join_all;
 use serve::clock;
 use serve::command_line::Fatal;

@@ -4,7 +4,7 @@ use crate::data_checks::blocking;
 use crate::programs::Programs;
 use crate::shell::quoted;
 use crate::shop::{Shop, failed, failed_at};
-use cluster::{MembershipSetting, Roster, Secrets, ShopMark};
+use config::{MembershipSetting, Roster, Secrets, ShopMark};
 use futures::future::join_all;
 use replica::DataPlace;
 use serve::command_line::Fatal;

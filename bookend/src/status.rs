@@ -6,7 +6,7 @@ use crate::machines::warn_of_needed_machines;
 use crate::other_version::{mention_other_program, warn_of_mixed_versions};
 use crate::out::{say, warn};
 use crate::shop::Shop;
-use cluster::{EnvCfgErrors, Member, Roster, Tier};
+use config::{EnvCfgErrors, Member, Roster, Tier};
 use futures::future::join_all;
 use serve::command_line::Fatal;
 use serve::health::Ready;

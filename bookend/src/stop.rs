@@ -4,7 +4,7 @@ use crate::autostart;
 use crate::machines::{names_other_machines, reached};
 use crate::out::{say, say_of, warn};
 use crate::shop::Shop;
-use cluster::{Member, ReplicaName, Tier};
+use config::{Member, ReplicaName, Tier};
 use futures::future::join_all;
 use launch::{Signal, send_signal};
 use serve::command_line::Fatal;

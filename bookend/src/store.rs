@@ -4,7 +4,7 @@ use crate::data_checks::{blocking, kinds};
 use crate::database::reject_unsafe_postgres;
 use crate::out::say;
 use crate::shop::{Shop, failed};
-use cluster::{NotAStore, StoreAddress, Tier};
+use config::{NotAStore, StoreAddress, Tier};
 use replica::StoreCopy;
 use serve::command_line::{Fatal, ShopArgs};
 use std::str::FromStr;

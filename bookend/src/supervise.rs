@@ -4,7 +4,7 @@
 //! status 2 is not restarted: its configuration has to be changed first. No full disk ends a supervisor.
 
 use crate::shop::{Shop, failed, failed_at};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::calendar::timestamp;
 use launch::{Program, RestartDelay, Signal, rotate_log, send_signal};
 use serve::clock;

@@ -3,7 +3,7 @@
 use crate::out::{say, warn};
 use crate::shop::{Shop, failed, failed_at};
 use actix_web::web::Bytes;
-use cluster::{Roster, Tier};
+use config::{Roster, Tier};
 use domain::till::MAX_FILE_BYTES;
 use serde::Deserialize;
 use serve::CallError;

@@ -12,7 +12,7 @@ use crate::serve::Origin;
 use crate::store::KIND;
 use change::Change;
 use clap::{Parser, Subcommand};
-use cluster::{Ensemble, Tier};
+use config::{Ensemble, Tier};
 use locate::InputRange;
 use newcomer::{AUTO, Newcomer};
 use replica::{BackupCommand, Serving};

@@ -9,7 +9,7 @@ mod misplaced;
 
 use crate::http::AppState;
 use crate::layout_status::LayoutError;
-use cluster::Member;
+use config::Member;
 use crdt::Object;
 use serve::{CallError, Caller, Fleet};
 use wire::cart::{Key, Merge, Places};

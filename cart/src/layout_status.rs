@@ -7,7 +7,7 @@
 //! dropped. A comparison counts only under the epoch that this replica knows. From then on the replica rejects writers
 //! with an older epoch, so no write can bypass the comparison.
 
-use cluster::{ReplicaName, Tier};
+use config::{ReplicaName, Tier};
 use std::collections::BTreeMap;
 use wire::cart::{Epoch, LayoutChangeError, LayoutRequest, Layouts, Places};
 

@@ -4,7 +4,7 @@ use crate::layout_status::{Identity, LayoutEvent};
 use crate::store::Store;
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use backup::Row;
-use cluster::Member;
+use config::Member;
 use std::collections::BTreeSet;
 use std::thread::JoinHandle;
 use tokio::runtime::Handle;

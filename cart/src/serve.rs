@@ -4,7 +4,7 @@ use crate::heal::{self, Compared, Peers};
 use crate::http::{self, AppState};
 use crate::layout_status::Identity;
 use crate::store::{KIND, Store};
-use cluster::{Member, Roster, Secrets};
+use config::{Member, Roster, Secrets};
 use membership::{BootId, Membership, Settings, View};
 use replica::SizeLimit;
 use serde_json::json;

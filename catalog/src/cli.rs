@@ -17,7 +17,7 @@ use crate::store::{CatalogTables, JOURNALLED};
 use anstream::println;
 use book_files::{Encoding, ExportOptions, Mapping, ReadOptions};
 use clap::{Parser, Subcommand};
-use cluster::Tier;
+use config::Tier;
 use domain::{Money, OperatorName};
 use import::Task;
 use replica::{BackupCommand, DataCommand, Serving};

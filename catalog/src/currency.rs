@@ -6,7 +6,7 @@
 
 use crate::peers::Peers;
 use crate::store::{CatalogTables, OfflineData, Store};
-use cluster::{Member, Tier};
+use config::{Member, Tier};
 use domain::money::{check_price, currency_code, shop_currency};
 use domain::{Money, Problem};
 use futures::future::join_all;

@@ -3,7 +3,7 @@
 //! Best effort: a frontend that does not answer gets the next changes, and its cache expires.
 
 use crate::followers::Follower;
-use cluster::Member;
+use config::Member;
 use domain::ItemState;
 use domain::timeouts;
 use serve::{Caller, Fleet};

@@ -18,7 +18,7 @@ pub(crate) use resume::{follow_handovers, keep_taking_back, take_back};
 
 use crate::peers::Peers;
 use crate::retirement::Retirements;
-use cluster::Member;
+use config::Member;
 use domain::timeouts::Patience;
 use domain::{Problem, ProblemKind};
 use futures::future::join_all;

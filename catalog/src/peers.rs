@@ -2,7 +2,7 @@
 
 use crate::handover::Duties;
 use crate::store::{CatalogTables, Store};
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::{ItemId, ProblemKind, timeouts};
 use futures::future::join_all;
 use journal::ActorId;

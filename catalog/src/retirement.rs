@@ -21,7 +21,7 @@ pub(crate) use takeover::Takeover;
 use crate::handover::hand_back;
 use crate::peers::Peers;
 use crate::store::Adoption;
-use cluster::Member;
+use config::Member;
 use domain::{Problem, ProblemKind};
 use gone::UnusedActors;
 use journal::ActorId;

@@ -15,7 +15,7 @@ use crate::seller::Seller;
 use crate::spread::spread;
 use crate::store::{CatalogTables, JOURNALLED, KIND, Store};
 use crate::totals::Totals;
-use cluster::{Member, Tier};
+use config::{Member, Tier};
 use replica::{Links, Replica, Setup, SizeLimit};
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::stand_in::CatalogRouter;

@@ -5,7 +5,7 @@
 
 use crate::followers::Follower;
 use crate::peers::Peers;
-use cluster::Member;
+use config::Member;
 use domain::ItemId;
 use journal::ActorId;
 use replica::ReadError;

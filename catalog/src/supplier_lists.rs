@@ -43,7 +43,7 @@ impl SupplierLists {
         tokio::task::spawn_blocking(move || {
             let at_ms = list.version_ms();
             fs::create_dir_all(&directory)?;
-            cluster::replace_file(&directory.join(&key), &list.into_bytes(), 0o644)?;
+            config::replace_file(&directory.join(&key), &list.into_bytes(), 0o644)?;
             versions.lock().insert(key, at_ms);
             Ok(())
         })

@@ -3,7 +3,7 @@
 use crate::start::{self, Settings};
 use acme::Renewer;
 use clap::{Args, Parser, Subcommand};
-use cluster::Tier;
+use config::Tier;
 use payments::stripe::StripeApi;
 use serve::command_line::{self, Execution, Fatal, ShopArgs};
 use serve::{Certificate, ShopUrl};

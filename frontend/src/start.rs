@@ -5,7 +5,7 @@ use acme::Renewer;
 use actix_web::middleware::from_fn;
 use actix_web::web::{Data, ServiceConfig, scope, to};
 use anstream::println;
-use cluster::{Member, MembershipSetting, Paths, Roster, Secrets, Tier, TrustedProxies};
+use config::{Member, MembershipSetting, Paths, Roster, Secrets, Tier, TrustedProxies};
 use desk_system::{Demo, System};
 use membership::{Membership, View};
 use operations::{Config, Operations};

@@ -11,7 +11,7 @@
 //! The state machine in [`order_rules::selling`] decides each step, and this module does the calling and waiting. The
 //! purchase continues in `catalog/src/seller.rs`.
 
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::sale::{CommittedSale, Purchase, Refused};
 use domain::timeouts::{self, Patience};
 use domain::{OrderId, Problem, ProblemKind, RecordedSale};
@@ -233,7 +233,7 @@ impl Catalogs {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use cluster::Secrets;
+    use config::Secrets;
     use domain::sale::Basket;
     use domain::{Buyer, ItemId, Quantity};
     use std::assert_matches;

@@ -4,7 +4,7 @@ mod check;
 
 use crate::store::{JOURNALLED, OrderTables};
 use clap::{Parser, Subcommand};
-use cluster::Tier;
+use config::Tier;
 use replica::{DataCommand, Serving};
 use serve::command_line::{self, Execution, Fatal, ShopArgs};
 use std::ffi::OsString;

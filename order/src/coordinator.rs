@@ -289,7 +289,7 @@ mod tests {
     use super::*;
     use crate::store::JOURNALLED;
     use crate::store::conformance::sale;
-    use cluster::Tier;
+    use config::Tier;
     use domain::sale::Basket;
     use domain::{Buyer, Quantity};
     use placement::home::Homes;

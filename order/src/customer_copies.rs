@@ -3,7 +3,7 @@
 //! The sale alone makes an order. If the data followed with the order's entry, the loss of this replica in between would leave
 //! an order without a name or an address.
 
-use cluster::Member;
+use config::Member;
 use domain::customer::SealedCustomer;
 use futures::future::join_all;
 use serve::{BatchLimits, BatchQueue, Caller};

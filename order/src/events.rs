@@ -1,7 +1,7 @@
 //! Records events of orders: payments, withdrawals, returns, invoices and mails. `order_rules::events` decides.
 
 use crate::coordinator::Coordinator;
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::billing::TEST_SERIES_PREFIX;
 use domain::event::EventKind;
 use domain::online_payment::PaymentEvent;

@@ -14,7 +14,7 @@ use crate::events::Events;
 use crate::store::OrderTables;
 use crate::tasks::Tasks;
 use actix_web::web::{Data, ServiceConfig};
-use cluster::Secrets;
+use config::Secrets;
 use replica::{Exporter, Replica};
 use serve::endpoint::{self, Endpoint, classic, internal};
 use uuid::Uuid;

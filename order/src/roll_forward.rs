@@ -5,7 +5,7 @@
 //! replica computes the same order. Missing fulfilment steps are found in the same way.
 
 use crate::coordinator::Coordinator;
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::RecordedSale;
 use domain::sale::ListedSale;
 use domain::timeouts;

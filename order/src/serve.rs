@@ -9,7 +9,7 @@ use crate::missing_customers::{fetch_missing, keep_fetching};
 use crate::relist::list_all;
 use crate::roll_forward::roll_forward;
 use crate::store::{JOURNALLED, KIND, OrderTables};
-use cluster::{Member, Tier};
+use config::{Member, Tier};
 use placement::home::Homes;
 use replica::{Links, Replica, Setup, SizeLimit};
 use serve::command_line::{Fatal, ReplicaConfig};

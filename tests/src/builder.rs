@@ -3,7 +3,7 @@
 use crate::certificate::ShopCertificate;
 use crate::shop::Cluster;
 use crate::{Ports, ShiftedClock, TemporaryShop, Tiers, seed};
-use cluster::CertificateFiles;
+use config::CertificateFiles;
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;

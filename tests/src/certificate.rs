@@ -1,6 +1,6 @@
 //! The files of a shop's certificate for HTTPS, which a test can renew or spoil.
 
-use cluster::CertificateFiles;
+use config::CertificateFiles;
 use rcgen::{CertificateParams, KeyPair, date_time_ymd};
 use std::fs;
 use std::ops::Range;

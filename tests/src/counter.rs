@@ -2,7 +2,7 @@
 
 use crate::desk::at_desk;
 use crate::{Answer, Cluster, Customer, hidden, plain_text, wait_until};
-use cluster::Tier;
+use config::Tier;
 use reqwest::Method;
 use reqwest::header::ACCEPT;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! All HTTP operations of all tiers, as listed by `bookend routes`, for tests that call every address.
 
 use crate::{Cluster, bookend};
-use cluster::Tier;
+use config::Tier;
 use serde_json::Value;
 use std::sync::LazyLock;
 

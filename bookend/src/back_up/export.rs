@@ -13,7 +13,7 @@ use crate::out::warn;
 use crate::progress::share;
 use crate::shop::Shop;
 use backup::{Header, Part, Record, Row, ShopFiles};
-use cluster::{Member, MembershipSetting, ReplicaName, Roster, Secrets, Tier};
+use config::{Member, MembershipSetting, ReplicaName, Roster, Secrets, Tier};
 use journal::{ActorId, Head, Heads, Run};
 use membership::Membership;
 use replica::{ChangesQuery, DataPlace, EntriesQuery, Kind, Overview, OverviewQuery, RowChange, RowsQuery};

@@ -1,6 +1,6 @@
 //! One place from which a backup reads: a replica's file on this machine, PostgreSQL, or a running replica elsewhere.
 
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use replica::{DataPlace, ExportQuery, Kind, OfflineReader};
 use serve::Caller;
 use serve::command_line::Fatal;

@@ -3,7 +3,7 @@
 //! They use the frontend like any other client. A request that fails is not repeated, so the **System** page shows every failure.
 
 use crate::shop::{Shop, failed};
-use cluster::{Roster, Tier};
+use config::{Roster, Tier};
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use public_api::classic::{Item, Items};
 use reqwest::StatusCode;

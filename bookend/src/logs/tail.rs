@@ -20,7 +20,7 @@ impl Tail {
     /// Begins before the last `lines` lines of each file.
     pub(super) fn new(paths: Vec<PathBuf>, lines: usize) -> io::Result<Self> {
         let position = |path: PathBuf| {
-            let start = start_of_last(lines, &path).map_err(|error| cluster::path_error(&path, &error))?;
+            let start = start_of_last(lines, &path).map_err(|error| config::path_error(&path, &error))?;
             Ok((path, start))
         };
         Ok(Self { files: paths.into_iter().map(position).collect::<io::Result<_>>()?, last: None })

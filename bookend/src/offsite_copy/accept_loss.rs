@@ -9,7 +9,7 @@ use crate::restore::{self, AFTER_RESTORE};
 use crate::shop::{Shop, failed, failed_at};
 use backup::directory::BackupDirectory;
 use catalog::LaterSales;
-use cluster::{Roster, Secrets};
+use config::{Roster, Secrets};
 use offsite::records::Records;
 use serve::command_line::Fatal;
 use std::fs::{self, File};

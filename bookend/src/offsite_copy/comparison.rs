@@ -9,7 +9,7 @@ use super::folder::{Chains, Folder};
 use super::sent_chain::SentChain;
 use crate::back_up::Sources;
 use backup::{ManifestKey, Part};
-use cluster::Secrets;
+use config::Secrets;
 use journal::Heads;
 use offsite::names::{Chain, FileName};
 use offsite::records::Records;

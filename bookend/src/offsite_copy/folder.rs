@@ -1,6 +1,6 @@
 //! A shop's folder in its bucket.
 
-use cluster::{BucketSettings, ClusterId};
+use config::{BucketSettings, ClusterId};
 use offsite::job::Target;
 use offsite::names::{self, Chain, FileName};
 use offsite::{Bucket, Depth, Failure};

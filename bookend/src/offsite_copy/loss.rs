@@ -9,7 +9,7 @@ use crate::data_checks::blocking;
 use crate::out::warn;
 use crate::shell::quoted_path;
 use crate::shop::{Shop, failed};
-use cluster::{Roster, Secrets};
+use config::{Roster, Secrets};
 use domain::calendar::utc_text;
 use offsite::records::Records;
 use offsite::{Failure, names};

@@ -5,7 +5,7 @@ use crate::out::{say, warn};
 use crate::shop::{Shop, failed, failed_at};
 use backup::KeyPair;
 use backup::status::StatusWriter;
-use cluster::{Roster, Secrets, Tier};
+use config::{Roster, Secrets, Tier};
 use offsite::job::Target;
 use offsite::{Bucket, RecoveryFile, RecoveryRecord, names};
 use serve::clock;

@@ -13,7 +13,7 @@ use crate::machine_files::MachineFiles;
 use crate::progress::share;
 use crate::shop::{Shop, failed, failed_at};
 use backup::{BackupReader, BackupWriter, FileError, Header, Manifest, ManifestKey, Part, Recipients, Record};
-use cluster::{Roster, Secrets};
+use config::{Roster, Secrets};
 use domain::calendar::utc_text;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use journal::Heads;
@@ -31,7 +31,7 @@ use std::io::{self, BufWriter, Seek as _};
 use std::time::Duration;
 use tokio::runtime::Handle;
 
-/// The files in [`cluster::Paths::offsite`].
+/// The files in [`config::Paths::offsite`].
 const CHAIN_LOCK: &str = "chain.lock";
 const BASE_LOCK: &str = "base.lock";
 /// The uploads in parts that were begun last, of a base and of an increment.

@@ -154,7 +154,7 @@ pub(super) fn is_worth_sending(part: Part, row: &Row) -> bool {
 mod tests {
     use super::{MAX_AGE_MS, Relation, SentChain};
     use backup::{Header, Part};
-    use cluster::Restore;
+    use config::Restore;
     use journal::{ActorId, Body, Head};
     use offsite::names::FileName;
 

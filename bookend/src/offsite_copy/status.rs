@@ -3,7 +3,7 @@
 use crate::out::warn;
 use crate::restore::moment;
 use crate::shop::Shop;
-use cluster::{Roster, Tier};
+use config::{Roster, Tier};
 use futures::future::join_all;
 use offsite::Cause;
 use offsite::job::OffsiteDetail;

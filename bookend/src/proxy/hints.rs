@@ -2,7 +2,7 @@
 
 use super::network::Network;
 use super::site::Site;
-use cluster::{ShopUrl, TrustedProxies};
+use config::{ShopUrl, TrustedProxies};
 use std::net::IpAddr;
 
 const SHARED_LIMITS: &str = "Otherwise all visitors share one rate limit.";

@@ -2,7 +2,7 @@
 
 use super::config_text::ConfigText;
 use super::network::Network;
-use cluster::ShopUrl;
+use config::ShopUrl;
 use std::net::IpAddr;
 use std::str::FromStr;
 

@@ -1,6 +1,6 @@
 //! The frontends and machines of a shop, as the machine of a proxy sees them.
 
-use cluster::{Member, ReplicaName, Roster, Tier};
+use config::{Member, ReplicaName, Roster, Tier};
 use std::net::IpAddr;
 
 /// A frontend to which a proxy sends requests.

@@ -3,7 +3,7 @@
 use super::config_text::ConfigText;
 use super::network::{Frontend, Network};
 use super::site::{CertificatePaths, Site};
-use cluster::ShopUrl;
+use config::ShopUrl;
 
 /// Returns the configuration, or what nginx lacks for this site.
 pub(super) fn config(site: &Site, network: &Network) -> Result<String, String> {

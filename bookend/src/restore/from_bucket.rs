@@ -10,7 +10,7 @@ use crate::out::{say, warn};
 use crate::progress::{Progress, share};
 use crate::shop::failed;
 use backup::{FileError, Header, PrivateKeys};
-use cluster::ClusterId;
+use config::ClusterId;
 use domain::calendar::utc_text;
 use futures::{StreamExt as _, stream};
 use offsite::names::{self, FileHash, FileName, TEST_FILE};

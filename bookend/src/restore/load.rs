@@ -10,7 +10,7 @@ use crate::shop::Shop;
 use backup::{Part, Record};
 use cart::CartLoader;
 use catalog::{CatalogLoader, LaterSales, LoadedCatalog};
-use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
+use config::{Member, MembershipSetting, Roster, Secrets, Tier};
 use lost_lists::ListTraces;
 use order::OrderLoader;
 use replica::{DataPlace, RestoreTarget};

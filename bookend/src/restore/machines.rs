@@ -14,7 +14,7 @@ use crate::out::warn;
 use crate::shop::Shop;
 use crate::ssh::{Machine, SHOPS, ShopData};
 use backup::ShopFiles;
-use cluster::{ClusterId, Roster, machines};
+use config::{ClusterId, Roster, machines};
 use futures::future::join_all;
 use serve::command_line::Fatal;
 use std::fs;
@@ -141,7 +141,7 @@ impl Placement {
     /// Finds the other machines that answer over SSH, and returns the addresses of those that do not.
     async fn with_other_machines(mut self, shop: &Shop, cluster: ClusterId) -> Result<(Self, Vec<String>), Fatal> {
         let is_other =
-            |machine: &cluster::Machine<'_>| !machine.members.iter().any(|member| shop.is_on_this_machine(member));
+            |machine: &config::Machine<'_>| !machine.members.iter().any(|member| shop.is_on_this_machine(member));
         let others = machines(self.roster.members()).into_iter().filter(is_other);
         let others: Vec<Machine> =
             others.map(|other| Machine::new(other.host.clone(), self.roster.ssh().clone(), Some(cluster))).collect();

@@ -10,7 +10,7 @@ use crate::shell::quoted_path;
 use crate::shop::Shop;
 use backup::directory::BackupDirectory;
 use backup::{BackupReader, Manifest, ManifestKey, Part, PrivateKeys};
-use cluster::{BucketSettings, ClusterId, Roster};
+use config::{BucketSettings, ClusterId, Roster};
 use domain::calendar::utc_text;
 use offsite::names::FileName;
 use offsite::{Failure, chains};

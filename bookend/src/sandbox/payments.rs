@@ -2,7 +2,7 @@
 
 use crate::out::say;
 use crate::shop::{Shop, failed};
-use cluster::Secrets;
+use config::Secrets;
 use reqwest::Client;
 use serve::command_line::Fatal;
 use std::time::{Duration, Instant};

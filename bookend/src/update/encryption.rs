@@ -6,7 +6,7 @@ use crate::programs::KeptProgram;
 use crate::restore;
 use crate::shop::{Shop, failed, failed_at};
 use backup::{Header, rollback_file};
-use cluster::Secrets;
+use config::Secrets;
 use serve::command_line::Fatal;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};

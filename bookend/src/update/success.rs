@@ -3,7 +3,7 @@
 use crate::out::{say, warn};
 use crate::programs::Programs;
 use crate::shop::{Shop, failed};
-use cluster::{Roster, Tier};
+use config::{Roster, Tier};
 use serve::command_line::Fatal;
 use std::convert::Infallible;
 use std::fs;

@@ -1,7 +1,7 @@
 //! The options that describe a new layout by its differences from the latest one.
 
 use clap::Args;
-use cluster::Member;
+use config::Member;
 use placement::Weight;
 use serve::command_line::Fatal;
 use std::fs;

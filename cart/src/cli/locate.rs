@@ -3,7 +3,7 @@
 use super::map::invalid_layout;
 use super::replicas::{CartReplicas, TIMEOUT};
 use anstream::println;
-use cluster::Member;
+use config::Member;
 use futures::future::join_all;
 use placement::{Map, Scratch};
 use serve::command_line::{Fatal, ReplicaConfig};

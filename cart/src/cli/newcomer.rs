@@ -1,6 +1,6 @@
 //! A cart replica that env.cfg does not name. It registers in ZooKeeper, where the others find it.
 
-use cluster::{Ensemble, Member, MembershipSetting, Paths, ReplicaName, Roster, Secrets, Tier};
+use config::{Ensemble, Member, MembershipSetting, Paths, ReplicaName, Roster, Secrets, Tier};
 use serve::command_line::{Fatal, ReplicaConfig, ShopArgs};
 use std::fs::{self, File};
 use std::io;
@@ -23,7 +23,7 @@ impl Newcomer {
     /// [`Fatal::Usage`] if it can't have this name, or the secrets of the shop are missing.
     pub(super) fn named(shop: &ShopArgs, name: &str, address: SocketAddr, zookeeper: Ensemble) -> Result<Self, Fatal> {
         let name: ReplicaName =
-            name.parse().map_err(|error: cluster::InvalidReplicaName| Fatal::Usage(error.to_string()))?;
+            name.parse().map_err(|error: config::InvalidReplicaName| Fatal::Usage(error.to_string()))?;
         if name.tier() != Tier::Cart {
             return Err(Fatal::Usage(format!("{name} is not a cart replica")));
         }

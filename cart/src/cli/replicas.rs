@@ -1,6 +1,6 @@
 //! Queries all cart replicas for the commands of an operator.
 
-use cluster::Member;
+use config::Member;
 use futures::future::join_all;
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{CallError, Caller};

@@ -5,7 +5,7 @@
 
 use super::{HealError, PORTION, Peers, layouts, merges};
 use crate::digests;
-use cluster::Member;
+use config::Member;
 use domain::timeouts;
 use quorum::lacking;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Sends objects to replicas that were down when the objects were written.
 
 use super::{HealError, PORTION, Peers};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::timeouts;
 use quorum::Due;
 use std::time::Duration;

@@ -5,7 +5,7 @@
 
 use super::{HealError, Peers};
 use crate::layout_status::{LayoutEvent, LayoutStatus};
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::ProblemKind;
 use domain::timeouts;
 use futures::future::join_all;

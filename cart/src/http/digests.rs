@@ -3,7 +3,7 @@
 use super::AppState;
 use crate::digests;
 use actix_web::web::{Data, Json, Path};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::Problem;
 use serde::Deserialize;
 use serve::{Insider, Refusal, input};
@@ -27,7 +27,7 @@ pub(super) async fn buckets(
 ) -> Result<Json<BucketDigests>, Refusal> {
     let Compare { with, root } = compare.into_inner();
     let with: ReplicaName =
-        with.parse().map_err(|error: cluster::InvalidReplicaName| Problem::invalid("with", error.to_string()))?;
+        with.parse().map_err(|error: config::InvalidReplicaName| Problem::invalid("with", error.to_string()))?;
     let layout_status = app.layout_status()?;
     let shared = |bucket| layout_status.places().share(bucket, app.me.name.as_str(), with.as_str());
     let mine = app.objects.digests().select(shared);

@@ -4,7 +4,7 @@
 use super::Store;
 use super::writer::WriterThread;
 use crate::layout_status::Identity;
-use cluster::Roster;
+use config::Roster;
 use crdt::{Actor, Content, CounterMap, Object};
 use pg_cluster::{Engine, on_each_engine};
 use std::path::Path;

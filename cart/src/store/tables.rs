@@ -2,7 +2,7 @@
 
 use crate::layout_status::LayoutStatus;
 use crate::machine::{Change, unused_since};
-use cluster::Tier;
+use config::Tier;
 use crdt::Object;
 use replica::{Export, Holders, Kind};
 use sql::{Data, Row, SharedTables, all, damaged, first, json, of_each, parsed, read_json};

@@ -8,7 +8,7 @@ use crate::layout_status::{Identity, LayoutError, LayoutEvent, LayoutStatus};
 use crate::machine::{Batch, Change};
 use crate::store::engine::Engine;
 use crate::store::tables;
-use cluster::StoreAddress;
+use config::StoreAddress;
 use crdt::{Actor, Content, Context};
 use parking_lot::{Mutex, MutexGuard};
 use quorum::Hints;

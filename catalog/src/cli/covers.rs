@@ -84,7 +84,7 @@ impl Covers {
 /// Fetches the missing covers of an import that the replica of `config` has run for the desk, until it names no more.
 pub(super) async fn fetch_for_desk(config: &ReplicaConfig, import: Uuid) -> Result<(), Fatal> {
     let caller = Caller::new(&config.secrets, &config.member.name);
-    let members = config.roster.in_tier(cluster::Tier::Catalog).cloned().collect();
+    let members = config.roster.in_tier(config::Tier::Catalog).cloned().collect();
     let importer = Importer::connect(members, caller.clone(), None, OperatorName::default(), None).await;
     let (path, mut results) = (paths::next_covers(import), Vec::new());
     loop {

@@ -4,7 +4,7 @@ use crate::covers::{FetchResult, fetch_missing_covers};
 use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED};
 use anstream::println;
-use cluster::Member;
+use config::Member;
 use replica::{Replica, Setup};
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Readiness, clock};

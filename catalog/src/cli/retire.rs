@@ -2,7 +2,7 @@
 
 use crate::retirement::named;
 use anstream::{eprintln, println};
-use cluster::Member;
+use config::Member;
 use domain::OperatorName;
 use serve::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};

@@ -6,7 +6,7 @@
 use super::examined;
 use crate::peers::Peers;
 use crate::store::{CatalogTables, Store};
-use cluster::Member;
+use config::Member;
 use journal::Hash;
 use replica::Replica;
 use serve::Caller;

@@ -3,7 +3,7 @@
 //! A catalog does its own work, unless another one writes a journal with its name. Then that stand-in does it.
 
 use crate::peers::Peers;
-use cluster::Member;
+use config::Member;
 use domain::handover::HandoverStatus;
 use domain::{Problem, ProblemKind};
 use journal::{ActorId, Handover, Held};

@@ -226,7 +226,7 @@ async fn post(app: &AppState, to: Target, path: &str, body: &impl Serialize) -> 
 }
 
 /// The refusal of the home, or that it did not answer.
-fn problem_from_home(error: &CallError, home: &cluster::ReplicaName) -> Problem {
+fn problem_from_home(error: &CallError, home: &config::ReplicaName) -> Problem {
     match error {
         CallError::Refused { problem, .. } => (**problem).clone(),
         error => {

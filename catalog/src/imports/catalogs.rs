@@ -1,6 +1,6 @@
 //! What an import reads from the catalog replicas. The stand-in of a stopped one answers in its place.
 
-use cluster::Member;
+use config::Member;
 use domain::{IdempotencyKey, ItemId, ItemState, offers};
 use futures::future::try_join_all;
 use placement::home;

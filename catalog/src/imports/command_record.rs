@@ -9,7 +9,7 @@ use super::run::{prepare_undo, read_error, save_result};
 use super::undo::write_error;
 use super::{CheckedFile, Importer, Imports, Plan, Stopped, history};
 use actix_web::web::Bytes;
-use cluster::Member;
+use config::Member;
 use domain::message::ImportError;
 use domain::{Problem, timeouts};
 use serde::Deserialize;

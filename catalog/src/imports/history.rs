@@ -18,7 +18,7 @@ pub(super) fn list_path(upload: &Path) -> PathBuf {
 pub(super) async fn save(upload: &Path, status: &Status) -> io::Result<()> {
     let path = upload.with_extension("json");
     let json = serde_json::to_vec(status)?;
-    tokio::task::spawn_blocking(move || cluster::replace_file(&path, &json, 0o644)).await?
+    tokio::task::spawn_blocking(move || config::replace_file(&path, &json, 0o644)).await?
 }
 
 /// Returns the saved imports with the paths of their uploads, and removes all other files.

@@ -12,7 +12,7 @@ use super::follow_up::Tags;
 use super::tally::{Effects, Tally, with_effects};
 use actix_web::web::Bytes;
 use book_files::FiledBook;
-use cluster::Member;
+use config::Member;
 use domain::message::{ImportError, Message, RowRemark, StockRemark};
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName};
 use futures::future::{join_all, try_join_all};

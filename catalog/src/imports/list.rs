@@ -10,7 +10,7 @@ pub(super) mod titles;
 use super::Stopped;
 use super::catalogs::Catalogs;
 use actix_web::web::Bytes;
-use cluster::Member;
+use config::Member;
 use domain::message::{ImportError, Message};
 use futures::future::join_all;
 use serve::clock;

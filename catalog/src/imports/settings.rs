@@ -1,7 +1,7 @@
 //! Completes the options of an import with the shop's settings, and with the layout that is stored for a supplier's list.
 
 use book_files::{EarlierColumns, Mapping, ReadOptions};
-use cluster::{Member, Roster, Tier};
+use config::{Member, Roster, Tier};
 use domain::message::{ImportError, Message};
 use serve::Caller;
 use std::path::Path;

@@ -2,7 +2,7 @@
 
 use super::{refused, starting};
 use crate::peers::Peers;
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::sale::RecordedSale;
 use domain::{Problem, ProblemKind, timeouts};
 use journal::{ActorId, Head, Held};
@@ -275,8 +275,8 @@ pub(super) async fn stranded(peers: &Peers) -> Result<Vec<Stranded>, Problem> {
 pub(crate) fn named(names: &[String]) -> Result<BTreeSet<String>, String> {
     let name = |name: &String| {
         let parsed: Result<ReplicaName, _> = name.parse();
-        let parsed = parsed.map_err(|error: cluster::InvalidReplicaName| error.to_string())?;
-        if parsed.tier() == cluster::Tier::Catalog {
+        let parsed = parsed.map_err(|error: config::InvalidReplicaName| error.to_string())?;
+        if parsed.tier() == config::Tier::Catalog {
             Ok(parsed.to_string())
         } else {
             Err(format!("{name} is not a catalog replica: only catalogs hold units"))

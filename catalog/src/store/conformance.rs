@@ -3,7 +3,7 @@
 
 use super::{CatalogTables, JOURNALLED, Store};
 use crate::followers::ChangedBooks;
-use cluster::Tier;
+use config::Tier;
 use domain::sale::{Basket, Purchase};
 use domain::{Buyer, Cause, ChangeKind, Fulfilment, ItemId, ItemState, Money, OperatorName, OrderId, Quantity};
 use pg_cluster::{Engine, on_each_engine};

@@ -19,7 +19,7 @@ pub(super) mod unpacked;
 mod whole;
 pub(super) mod writers;
 
-use cluster::Tier;
+use config::Tier;
 use domain::balance::{BalanceChange, BalanceId};
 use domain::{FulfilmentStep, ItemId, OrderId};
 use replica::{Journalled, Kind, Pushes};

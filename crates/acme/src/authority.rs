@@ -3,7 +3,7 @@
 use crate::certificate_id::certificate_id;
 use crate::files::{Files, new_key};
 use bytes::Bytes;
-use cluster::AcmeSettings;
+use config::AcmeSettings;
 use futures::future::BoxFuture;
 use http_body_util::BodyExt;
 use instant_acme::{

@@ -1,7 +1,7 @@
 //! The files in `acme/AUTHORITY` of the data directory. Each is replaced in one step, and only its owner can read it.
 
 use crate::schedule::History;
-use cluster::{AcmeSettings, CertificateFiles, Paths, path_error};
+use config::{AcmeSettings, CertificateFiles, Paths, path_error};
 use rcgen::{CertificateParams, KeyPair};
 use serve::Certificate;
 use std::fs::{self, File};
@@ -97,7 +97,7 @@ impl Files {
     }
 
     fn write(&self, name: &str, text: &str) -> io::Result<()> {
-        cluster::write_secret(&self.directory, name, text).map_err(io::Error::other)
+        config::write_secret(&self.directory, name, text).map_err(io::Error::other)
     }
 }
 

@@ -11,7 +11,7 @@ mod schedule;
 use actix_web::HttpResponse;
 use actix_web::web::{self, ServiceConfig};
 use authority::Authority;
-use cluster::{AcmeSettings, Paths};
+use config::{AcmeSettings, Paths};
 use domain::calendar::utc_text;
 use files::Files;
 use schedule::{Advice, History};

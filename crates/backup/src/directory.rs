@@ -1,6 +1,6 @@
 //! The backups in a directory. A file's name says which shop it is of, and when it was begun.
 
-use cluster::{BackupSettings, ClusterId, Paths};
+use config::{BackupSettings, ClusterId, Paths};
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;

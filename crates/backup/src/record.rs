@@ -5,7 +5,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use cluster::{ClusterId, Restore};
+use config::{ClusterId, Restore};
 use journal::{Heads, Run};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -46,7 +46,7 @@ impl Header {
         self.files.secrets.get("cluster.id")?.trim().parse().ok()
     }
 
-    /// Returns the text of [`cluster::Secrets::names`].
+    /// Returns the text of [`config::Secrets::names`].
     pub fn names_secret(&self) -> &str {
         ["names.token", "cluster.token"]
             .iter()

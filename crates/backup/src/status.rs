@@ -2,7 +2,7 @@
 
 use crate::directory::BackupFile;
 use crate::folder::UsedFolder;
-use cluster::Paths;
+use config::Paths;
 use serde::{Deserialize, Serialize};
 use std::fs::{self, File};
 use std::io;
@@ -110,14 +110,14 @@ impl StatusWriter {
     pub fn update(&mut self, change: impl FnOnce(&mut BackupStatus)) -> io::Result<()> {
         change(&mut self.status);
         let json = serde_json::to_vec(&self.status)?;
-        cluster::replace_file(&self.path, &json, 0o644).map_err(|error| cluster::path_error(&self.path, &error))
+        config::replace_file(&self.path, &json, 0o644).map_err(|error| config::path_error(&self.path, &error))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::{BackupStatus, StatusWriter};
-    use cluster::Paths;
+    use config::Paths;
 
     #[test]
     fn progress_ends_with_its_process() {

@@ -4,7 +4,7 @@
 //! runtime: callers decide how they wait.
 
 mod attached;
-mod config;
+mod env_cfg;
 mod log;
 mod ports;
 mod process;
@@ -14,7 +14,7 @@ mod run_dir;
 mod temporary;
 
 pub use attached::{AttachedGroup, attach, end_with_parent};
-pub use config::env_cfg;
+pub use env_cfg::env_cfg;
 pub use log::rotate_log;
 pub use ports::Ports;
 pub use process::{Signal, send_signal};

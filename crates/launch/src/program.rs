@@ -1,6 +1,6 @@
 //! The program `bookend` and the commands that it is started with.
 
-use cluster::{ReplicaName, Tier};
+use config::{ReplicaName, Tier};
 use std::io;
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};

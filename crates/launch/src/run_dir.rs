@@ -4,7 +4,7 @@
 //! the system uses ids again, and no other process may be stopped.
 
 use crate::process::{check_arguments, environments_with_argument, has_variable};
-use cluster::{Member, Paths, ReplicaName, Tier, path_error};
+use config::{Member, Paths, ReplicaName, Tier, path_error};
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io;
@@ -180,7 +180,7 @@ fn read(path: &Path) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::RunDir;
-    use cluster::Paths;
+    use config::Paths;
     use std::process::{Command, Stdio};
 
     #[test]

@@ -99,7 +99,7 @@ impl TemporaryShop {
 #[cfg(test)]
 mod tests {
     use super::TemporaryShop;
-    use cluster::Roster;
+    use config::Roster;
 
     #[test]
     fn env_cfg_has_the_addresses_of_first_and_added_replicas() {

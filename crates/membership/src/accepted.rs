@@ -1,7 +1,7 @@
 //! Decides which replicas may be listed: those of `env.cfg` at their addresses, and others if the process accepts them.
 
 use crate::node::Address;
-use cluster::{Member, ReplicaName, Tier};
+use config::{Member, ReplicaName, Tier};
 
 /// The replicas of a tier that this process accepts.
 #[derive(Clone, Debug)]

@@ -10,7 +10,7 @@ use crate::session::{Reading, Session, StepError};
 use crate::settings::Settings;
 use crate::supervisor::{Event, Role, SessionStep, Supervisor};
 use crate::view::View;
-use cluster::{Ensemble, ZooKeeperAddress};
+use config::{Ensemble, ZooKeeperAddress};
 use futures::FutureExt as _;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;

@@ -25,7 +25,7 @@ pub use pace::Timing;
 pub use settings::{NotInEnvCfg, Settings};
 pub use view::{ListedMember, Source, View};
 
-use cluster::MembershipSetting;
+use config::MembershipSetting;
 use driver::Driver;
 use std::sync::Arc;
 use tokio::sync::{oneshot, watch};

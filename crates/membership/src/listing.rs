@@ -7,8 +7,8 @@
 use crate::accepted::AcceptedReplicas;
 use crate::node::{Address, MAX_DATA, NodeName};
 use crate::view::ListedMember;
-use cluster::Member;
-use cluster::excerpt;
+use config::Member;
+use config::excerpt;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of nodes in a directory. With more, the list is not read.

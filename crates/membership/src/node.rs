@@ -4,7 +4,7 @@
 //! only one valid format, and must agree with `env.cfg`.
 
 use crate::boot::BootId;
-use cluster::{ClusterId, Host, Member, ReplicaName, Tier};
+use config::{ClusterId, Host, Member, ReplicaName, Tier};
 use derive_more::Display;
 use serde::{Deserialize, Serialize};
 
@@ -79,7 +79,7 @@ pub(crate) mod tests {
     use super::{Address, MAX_DATA, MAX_NAME_LENGTH, NodeName, directory};
     use crate::accepted::AcceptedReplicas;
     use crate::boot::BootId;
-    use cluster::{Member, ReplicaName, Tier};
+    use config::{Member, ReplicaName, Tier};
     use std::net::Ipv4Addr;
 
     /// Returns a member whose port is 8000 plus the code of its letter.

@@ -7,7 +7,7 @@ use crate::accepted::AcceptedReplicas;
 use crate::boot::BootId;
 use crate::node::Address;
 use crate::view::{ListedMember, Source, View};
-use cluster::ClusterId;
+use config::ClusterId;
 use serde::{Deserialize, Serialize};
 use std::fs::{self, File};
 use std::io::{self, Read as _};
@@ -26,7 +26,7 @@ struct List {
 #[derive(Serialize, Deserialize)]
 struct Entry {
     name: String,
-    address: cluster::Host,
+    address: config::Host,
     port: u16,
     boot: Option<String>,
 }
@@ -70,7 +70,7 @@ pub(crate) fn save(path: &Path, cluster: ClusterId, view: &View) -> io::Result<(
     let members = view.members.iter().map(entry).collect();
     let list = List { cluster: cluster.to_string(), since_ms: view.since_ms, members };
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
-    cluster::replace_file(path, &serde_json::to_vec(&list)?, 0o644)
+    config::replace_file(path, &serde_json::to_vec(&list)?, 0o644)
 }
 
 #[cfg(test)]
@@ -79,7 +79,7 @@ mod tests {
     use crate::boot::BootId;
     use crate::node::tests::{accepting, member, members};
     use crate::view::{ListedMember, Source, View};
-    use cluster::ClusterId;
+    use config::ClusterId;
     use std::fs;
 
     fn cluster(digit: char) -> ClusterId {

@@ -9,7 +9,7 @@ use crate::node::{Address, MAX_DATA, NodeName};
 use crate::pace::Timing;
 use crate::supervisor::Event;
 use crate::view::ListedMember;
-use cluster::{Member, ZooKeeperAddress};
+use config::{Member, ZooKeeperAddress};
 use futures::future::{join_all, pending, try_join_all};
 use std::pin::Pin;
 use std::time::Duration;

@@ -6,7 +6,7 @@ use crate::node::NodeName;
 use crate::pace::Timing;
 use crate::remembered;
 use crate::view::View;
-use cluster::{ClusterId, Member, MembershipSetting, ReplicaName, Roster, Tier};
+use config::{ClusterId, Member, MembershipSetting, ReplicaName, Roster, Tier};
 use std::path::PathBuf;
 use thiserror::Error;
 

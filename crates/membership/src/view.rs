@@ -1,7 +1,7 @@
 //! The known members of a tier, and the source of this information.
 
 use crate::boot::BootId;
-use cluster::Member;
+use config::Member;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -8,7 +8,7 @@ mod retries;
 use crate::{Cause, Failure};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use cluster::{BucketField, BucketSettings};
+use config::{BucketField, BucketSettings};
 use md5::{Digest as _, Md5};
 use reqwest::header::ETAG;
 use reqwest::redirect::Policy;

@@ -1,7 +1,7 @@
 //! The messages between a frontend and the process that it starts to send a file, as lines of JSON.
 
 use crate::{Cause, Failure};
-use cluster::{BucketField, BucketSettings};
+use config::{BucketField, BucketSettings};
 use serde::{Deserialize, Serialize};
 
 /// The hidden command of `bookend` that does a job.

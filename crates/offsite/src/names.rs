@@ -9,7 +9,7 @@
 //! Each name has the hash of its file. So no upload overwrites another one, even if two senders continue the same chain, or a
 //! request arrives after its sender has given up.
 
-use cluster::ClusterId;
+use config::ClusterId;
 use derive_more::Display;
 use domain::calendar::timestamp;
 use jiff::civil::DateTime;

@@ -1,7 +1,7 @@
 //! What a machine remembers about the off-site copy: small files of JSON in [`Paths::offsite`].
 
 use crate::Failure;
-use cluster::Paths;
+use config::Paths;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::fs::{self, File};
@@ -42,7 +42,7 @@ impl Records {
     pub fn write(&self, name: &str, record: &impl Serialize) -> Result<(), Failure> {
         let write = || {
             fs::create_dir_all(&self.0)?;
-            cluster::replace_file(&self.0.join(name), &serde_json::to_vec(record)?, 0o644)
+            config::replace_file(&self.0.join(name), &serde_json::to_vec(record)?, 0o644)
         };
         write().map_err(|error| self.failure(&error))
     }

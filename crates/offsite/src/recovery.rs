@@ -1,7 +1,7 @@
 //! The recovery file, which has all that a new server needs to restore the shop from its bucket. Pure.
 
 use backup::{KeyPair, readable_text};
-use cluster::{BucketField, BucketSettings, ClusterId, InvalidBucketField};
+use config::{BucketField, BucketSettings, ClusterId, InvalidBucketField};
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;

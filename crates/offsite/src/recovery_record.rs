@@ -2,7 +2,7 @@
 
 use crate::RecoveryFile;
 use crate::job::Target;
-use cluster::Paths;
+use config::Paths;
 use serde::{Deserialize, Serialize};
 use std::{fs, io};
 
@@ -40,7 +40,7 @@ impl RecoveryRecord {
 
     /// Stores the record. An assumed one never replaces another.
     pub fn write(&self, paths: &Paths) -> io::Result<()> {
-        let write = if self.is_assumed { cluster::create_file_if_missing } else { cluster::replace_file };
+        let write = if self.is_assumed { config::create_file_if_missing } else { config::replace_file };
         write(&paths.root().join(FILE), &serde_json::to_vec(self)?, 0o600)
     }
 }
@@ -48,7 +48,7 @@ impl RecoveryRecord {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use cluster::{BucketField, BucketSettings};
+    use config::{BucketField, BucketSettings};
     use strum::IntoEnumIterator as _;
 
     #[test]

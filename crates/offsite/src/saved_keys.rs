@@ -21,7 +21,7 @@ mod tests {
 
     #[test]
     fn the_operators_key_replaces_those_of_the_desk() {
-        let target = Target { bucket: cluster::BucketSettings::default(), recipients: vec!["recovery".into()] };
+        let target = Target { bucket: config::BucketSettings::default(), recipients: vec!["recovery".into()] };
         let target = serde_json::to_string(&target).expect("a JSON form");
         assert_eq!(saved_keys(&[], "", ""), [""; 0]);
         assert_eq!(saved_keys(&[], "desk", &target), ["recovery", "desk"]);

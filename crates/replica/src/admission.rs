@@ -6,7 +6,7 @@
 use crate::facts::{CopyMark, Fact, has_table};
 use crate::place::OpenData;
 use crate::{DataPlace, Kind, make_new_files_private, restrict_files};
-use cluster::{Paths, Restore, Secrets, Token};
+use config::{Paths, Restore, Secrets, Token};
 use serve::command_line::{Fatal, ReplicaConfig};
 use sql::{Data, first};
 use std::cmp::Ordering;

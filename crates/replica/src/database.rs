@@ -1,7 +1,7 @@
 //! The database of a replica: locked for one process, with one connection for writes and a few for reads.
 
 use crate::checkpoint::{fold_at_start, write_log_again};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags};
 use serve::command_line::Fatal;

@@ -9,7 +9,7 @@ use crate::restore::RestoreWatch;
 use crate::shared_state::{self, LOCK, SharedState};
 use crate::store;
 use crate::witness::WitnessFile;
-use cluster::StoreAddress;
+use config::StoreAddress;
 use journal::{ActorId, Head, Held, Witness};
 use sql::{Data, Postgres, Servers, SharedTables};
 use std::time::{Duration, Instant};

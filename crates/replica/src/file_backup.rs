@@ -248,7 +248,7 @@ fn sync_names(directory: &Path) -> io::Result<()> {
 mod tests {
     use super::{CopyError, back_up, rename_without_replacing, restore};
     use crate::{Database, JOURNAL_TABLES, Kind, RETIRED_TABLE, Tables, store};
-    use cluster::Tier;
+    use config::Tier;
     use journal::ActorId;
     use sql::all;
     use std::assert_matches;

@@ -4,7 +4,7 @@
 //! new env.cfg. Meanwhile it serves no requests and asks for no units, so it can be stopped and run again.
 
 use crate::{CatchUpError, Links, OpenError, Replica, Setup, Stored};
-use cluster::Member;
+use config::Member;
 use journal::Heads;
 use serve::{Caller, Fleet, Readiness};
 use std::time::Duration;

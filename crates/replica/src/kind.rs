@@ -3,7 +3,7 @@
 use crate::database::{Database, OpenError, Pages, Tables};
 use crate::link::Pushes;
 use crate::{DataPlace, Export, OfflineReader};
-use cluster::{Tier, Token};
+use config::{Tier, Token};
 use serve::command_line::ReplicaConfig;
 use sql::{Data, SharedTables};
 use std::path::{Path, PathBuf};

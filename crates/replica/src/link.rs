@@ -18,7 +18,7 @@
 
 use crate::http::{HeadsReport, MAX_ENTRIES, Pull, Push, Pushed};
 use crate::{Published, Replica, Stored, WriteError, store};
-use cluster::Member;
+use config::Member;
 use domain::timeouts;
 use journal::{ActorId, Frozen, Heads, Held, Run};
 use serve::{CallError, Caller, Fleet, task};

@@ -6,7 +6,7 @@
 use crate::database::read_only;
 use crate::file_backup::{VERSION, back_up};
 use crate::{DataPlace, make_new_files_private};
-use cluster::Paths;
+use config::Paths;
 use serve::clock;
 use serve::command_line::Fatal;
 use std::fs;

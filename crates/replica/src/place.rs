@@ -4,7 +4,7 @@ use crate::database::{lock, read_only};
 use crate::file_backup::move_aside;
 use crate::readers::Reader;
 use crate::{Database, Kind, OfflineReader, OpenError, ReadError, Shared};
-use cluster::{Paths, ReplicaName, StoreAddress};
+use config::{Paths, ReplicaName, StoreAddress};
 use serve::command_line::{Fatal, ShopArgs};
 use sql::Data;
 use std::fmt;

@@ -1,6 +1,6 @@
 //! Keeps the data directory readable only by its owner.
 
-use cluster::{Paths, ReplicaName, Tier};
+use config::{Paths, ReplicaName, Tier};
 use rustix::fs::Mode;
 use std::fs::{self, Metadata, Permissions};
 use std::io;

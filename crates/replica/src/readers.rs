@@ -2,7 +2,7 @@
 
 use crate::Kind;
 use crate::database::{OpenError, reader};
-use cluster::StoreAddress;
+use config::StoreAddress;
 use domain::{Problem, ProblemKind};
 use parking_lot::Mutex;
 use serve::command_line::Fatal;

@@ -9,7 +9,7 @@ use crate::shared_state::SharedState;
 use crate::start::random_actor;
 use crate::witness::WitnessFile;
 use crate::{Kind, Shared, store};
-use cluster::{StoreAddress, Tier};
+use config::{StoreAddress, Tier};
 use journal::Witness;
 use serde::{Deserialize, Serialize};
 use serve::command_line::Fatal;

@@ -6,7 +6,7 @@
 use crate::admission::{Standing, fingerprint};
 use crate::facts::Fact;
 use crate::{DataPlace, Kind};
-use cluster::{Paths, StoreAddress, Tier, Token};
+use config::{Paths, StoreAddress, Tier, Token};
 use serve::command_line::Fatal;
 use std::fs;
 

@@ -6,7 +6,7 @@ use crate::http::{Evidence, HeadsReport};
 use crate::replica::{Peers, Published, Replica};
 use crate::restore::RestoreWatch;
 use crate::{Journalled, OpenError, SizeLimit, Stored, shared, store, witness::WitnessFile, writer::Writer};
-use cluster::{Member, Paths, StoreAddress};
+use config::{Member, Paths, StoreAddress};
 use domain::timeouts;
 use futures::future::join_all;
 use journal::{ActorId, Rejoin, Sighting, Tail, Verdict, Witness, judge, rejoin};

@@ -12,7 +12,7 @@ use crate::facts::{CopyMark, Fact, has_table};
 use crate::place::OpenData;
 use crate::start::random_actor;
 use crate::{DataPlace, Kind};
-use cluster::{MembershipSetting, Paths, ReplicaName, Roster, StoreAddress, Tier};
+use config::{MembershipSetting, Paths, ReplicaName, Roster, StoreAddress, Tier};
 use serve::command_line::{Fatal, ReplicaConfig, ShopArgs};
 use sql::Data;
 use std::path::PathBuf;

@@ -8,7 +8,7 @@ use crate::database::OpenError;
 use crate::witness::WitnessFile;
 use crate::{Journalled, ReadError, Replica, Setup, Source, Stored, WriterThread, store};
 use anstream::eprintln;
-use cluster::Tier;
+use config::Tier;
 use journal::{ActorId, Held, Run};
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Readiness};

@@ -5,7 +5,7 @@ use crate::join::{JoinError, join};
 use crate::{BackupCommand, Journalled, Setup, Stored};
 use anstream::{eprintln, println};
 use clap::Subcommand;
-use cluster::ReplicaName;
+use config::ReplicaName;
 use serve::Caller;
 use serve::command_line::{Fatal, ReplicaConfig, ShopArgs};
 

@@ -9,7 +9,7 @@
 use crate::caller::{Attempt, CallError, Caller};
 use crate::expiry;
 use crate::request_id::{self, RequestId};
-use cluster::Member;
+use config::Member;
 use domain::timeouts::{self, Patience};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -308,7 +308,7 @@ impl<Q, A> fmt::Debug for BatchQueue<Q, A> {
 mod tests {
     use super::{BatchQueue, QueuedRequest};
     use crate::caller::CallError;
-    use cluster::{Member, ReplicaName};
+    use config::{Member, ReplicaName};
     use std::assert_matches;
     use std::net::Ipv4Addr;
     use std::sync::atomic::Ordering;

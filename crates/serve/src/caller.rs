@@ -17,7 +17,7 @@ use crate::guard::{CLUSTER_HEADER, REPLICA_HEADER, RESTORE_HEADER};
 use crate::health::Ready;
 use crate::{request_id, tls, version};
 use bytes::Bytes;
-use cluster::{Member, ReplicaName, Secrets};
+use config::{Member, ReplicaName, Secrets};
 use contacts::Contacts;
 use domain::timeouts::{self, Patience};
 use futures::future::BoxFuture;

@@ -12,7 +12,7 @@ mod tests;
 pub use status::{CertificateFault, CertificateStatus};
 
 use crate::clock;
-use cluster::CertificateFiles;
+use config::CertificateFiles;
 use pair::{Defect, Pair};
 use parking_lot::Mutex;
 use rustls::ServerConfig;
@@ -230,7 +230,7 @@ impl Contents {
         let text = copy_heading(files) + &self.text;
         let result = fs::create_dir_all(directory)
             .map_err(|error| error.to_string())
-            .and_then(|()| cluster::write_secret(directory, COPY_FILE, &text).map_err(|error| error.to_string()));
+            .and_then(|()| config::write_secret(directory, COPY_FILE, &text).map_err(|error| error.to_string()));
         if let Err(error) = result {
             tracing::warn!(%error, "can't save a copy of the certificate");
         }

@@ -4,7 +4,7 @@ use crate::health::Ready;
 use crate::{Caller, clock, fence, shared_volume, telemetry};
 use anstream::println;
 use clap::Args;
-use cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
+use config::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use domain::timeouts;
 use futures::future::LocalBoxFuture;
 use std::fs;
@@ -145,7 +145,7 @@ impl ShopArgs {
     pub fn config(&self, tier: Tier, name: &str) -> Result<ReplicaConfig, Fatal> {
         let roster = self.roster()?;
         let name: ReplicaName =
-            name.parse().map_err(|error: cluster::InvalidReplicaName| Fatal::Usage(error.to_string()))?;
+            name.parse().map_err(|error: config::InvalidReplicaName| Fatal::Usage(error.to_string()))?;
         let member = roster.member(name.as_str()).filter(|member| member.tier == tier).cloned();
         let missing = || Fatal::Usage(format!("{} has no {tier} replica {name}", self.env_cfg().display()));
         let member = member.ok_or_else(missing)?;

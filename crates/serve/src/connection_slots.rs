@@ -127,7 +127,7 @@ impl Drop for Connection {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use cluster::TrustedProxies;
+    use config::TrustedProxies;
 
     #[test]
     fn a_visitor_loses_keep_alive_before_being_refused_and_a_local_proxy_has_no_limit() {

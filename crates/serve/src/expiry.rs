@@ -11,7 +11,7 @@
 use crate::health::Readiness;
 use actix_web::http::header::HeaderMap;
 use actix_web::{HttpRequest, web};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::{Problem, ProblemKind, timeouts};
 use parking_lot::Mutex;
 use std::collections::BTreeMap;

@@ -6,7 +6,7 @@
 
 use crate::command_line::{Fatal, ReplicaConfig};
 use crate::health::PublicReady;
-use cluster::{Host, Member, Paths, Secrets};
+use config::{Host, Member, Paths, Secrets};
 use futures::future::join_all;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
@@ -104,7 +104,7 @@ mod tests {
     #[test]
     fn only_a_later_restore_of_the_same_shop_outdates_data() {
         let secrets =
-            Secrets { restores: vec![cluster::Restore { at_ms: 5, backup_ms: 1 }], ..Secrets::of_code("shop") };
+            Secrets { restores: vec![config::Restore { at_ms: 5, backup_ms: 1 }], ..Secrets::of_code("shop") };
         assert_eq!([4, 5, 6].map(|at_ms| RestoreProof::new(&secrets, at_ms).outdates(&secrets)), [false, false, true]);
         assert!(!RestoreProof::new(&Secrets::of_code("stranger"), 6).outdates(&secrets));
     }

@@ -14,7 +14,7 @@ pub use table::{Seen, State};
 
 use crate::caller::{CallError, Caller};
 use crate::{clock, expiry};
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::timeouts::{self, Patience};
 use probe::Prober;
 use serde_json::Value;

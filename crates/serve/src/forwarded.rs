@@ -4,7 +4,7 @@
 
 use actix_web::HttpRequest;
 use actix_web::http::header::{HeaderName, X_FORWARDED_FOR, X_FORWARDED_HOST};
-use cluster::TrustedProxies;
+use config::TrustedProxies;
 use std::net::{IpAddr, Ipv6Addr, SocketAddr};
 
 /// The headers by which a proxy shows itself.
@@ -88,7 +88,7 @@ fn parse_ip(text: &str) -> Option<IpAddr> {
 mod tests {
     use super::*;
     use actix_web::test::TestRequest;
-    use cluster::Roster;
+    use config::Roster;
     use std::path::Path;
 
     const ENV_CFG: &str = "trusted_proxies=192.0.2.10,10.88.0.0/16\nfrontend_ip=127.0.0.1\nfrontend_port=1\n\

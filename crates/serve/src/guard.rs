@@ -12,7 +12,7 @@ use crate::{forwarded, request_id, version};
 use actix_web::dev::Payload;
 use actix_web::http::header::{AUTHORIZATION, HeaderMap};
 use actix_web::{FromRequest, HttpRequest, web};
-use cluster::{Secrets, Token};
+use config::{Secrets, Token};
 use domain::{Problem, ProblemKind};
 use std::future::{Ready, ready};
 use std::net::Ipv4Addr;
@@ -176,7 +176,7 @@ mod tests {
     use actix_web::http::header::WWW_AUTHENTICATE;
     use actix_web::test::TestRequest;
     use actix_web::{FromRequest, web};
-    use cluster::Secrets;
+    use config::Secrets;
     use serde_json::Value;
 
     const OTHER: &str = "0123456789abcdef0123456789abcdef";

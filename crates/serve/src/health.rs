@@ -15,7 +15,7 @@ use crate::guard::same_cluster;
 use crate::reply::Refusal;
 use crate::{Caller, telemetry, version};
 use actix_web::{HttpRequest, HttpResponse, web};
-use cluster::{Member, ReplicaName, Roster, Secrets};
+use config::{Member, ReplicaName, Roster, Secrets};
 use parking_lot::Mutex;
 use rustix::io::Errno;
 use serde::{Deserialize, Serialize};
@@ -84,7 +84,7 @@ pub struct Ready {
     pub version: String,
     /// The id of its cluster.
     pub cluster: String,
-    /// The digest of the env.cfg that it read at its start, see [`cluster::Roster::digest`]; empty if unknown.
+    /// The digest of the env.cfg that it read at its start, see [`config::Roster::digest`]; empty if unknown.
     #[serde(default)]
     pub roster: String,
     /// Time since it started, in milliseconds.
@@ -365,7 +365,7 @@ mod tests {
     #[test]
     fn the_detail_of_the_tier_is_read_for_each_request() {
         let readiness = readiness();
-        let secrets = cluster::Secrets::of_code("any");
+        let secrets = config::Secrets::of_code("any");
         assert_eq!(readiness.state(&secrets).detail, json!({}));
         let inner = readiness.clone();
         readiness.set_detail(Arc::new(move || json!({"topics": inner.reasons().len()})));

@@ -2,7 +2,7 @@
 //! clock.
 //!
 //! A tier adds its routes and decisions. Nothing here depends on books or orders. The messages are in `wire`, the list of
-//! replicas is in `cluster`.
+//! replicas is in `config`.
 //!
 //! Servers: [`Server`] with [`reply`], [`input`], [`params`], [`intent`], [`origin`], [`forwarded`], [`guard`], [`health`],
 //! [`request_id`], [`telemetry`]. Clients: [`Caller`], [`Fleet`], [`BatchQueue`], [`RetryBudget`]. Command lines: [`command_line`].
@@ -54,7 +54,7 @@ pub use batch_queue::{BatchLimits, BatchQueue};
 pub use budget::RetryBudget;
 pub use caller::{CallError, Caller};
 pub use certificate::{Certificate, CertificateError};
-pub use cluster::ShopUrl;
+pub use config::ShopUrl;
 pub use connection_slots::is_crowded;
 pub use fleet::{Fleet, Seen, State};
 pub use guard::{Insider, Operator, OwnMachine};

@@ -8,7 +8,7 @@ use crate::forwarded;
 use crate::server::Link;
 use actix_web::HttpRequest;
 use actix_web::http::header::{HOST, HeaderName};
-use cluster::ShopUrl;
+use config::ShopUrl;
 
 /// The request headers that [`public_origin`] reads, for `Vary`.
 pub const VARIES_BY: &str = "Host, X-Forwarded-Host, X-Forwarded-Proto";

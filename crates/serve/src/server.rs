@@ -21,7 +21,7 @@ use crate::{SharedAddresses, endpoint, input, memory, telemetry, tls};
 use actix_web::App;
 use actix_web::dev::ServerHandle;
 use actix_web::web::{Data, ServiceConfig};
-use cluster::{Member, ReplicaName, Secrets};
+use config::{Member, ReplicaName, Secrets};
 use connection::Encryption;
 use futures::future::BoxFuture;
 use socket2::{Domain, Socket, Type};

@@ -7,7 +7,7 @@
 use crate::connection_slots::Connection;
 use crate::forwarded::{Source, source};
 use actix_web::HttpRequest;
-use cluster::TrustedProxies;
+use config::TrustedProxies;
 use parking_lot::Mutex;
 use std::collections::VecDeque;
 use std::fmt;

@@ -5,7 +5,7 @@
 //!
 //! The move can be interrupted anywhere. Until the old directory is renamed, it alone counts. Afterwards, the copy is complete.
 
-use cluster::{Paths, ReplicaName, SECRET_FILES, Tier};
+use config::{Paths, ReplicaName, SECRET_FILES, Tier};
 use std::fs::{self, File};
 use std::io;
 use std::path::Path;
@@ -80,7 +80,7 @@ fn copy_directory(from: &Path, to: &Path) -> io::Result<()> {
 }
 
 fn copy_file(from: &Path, to: &Path) -> io::Result<()> {
-    fs::copy(from, to).map_err(|error| cluster::path_error(from, &error))?;
+    fs::copy(from, to).map_err(|error| config::path_error(from, &error))?;
     File::open(to)?.sync_all()
 }
 

@@ -5,7 +5,7 @@
 //! here follow the work. While all catalogs run, they cost nothing more than a plain call.
 
 use crate::{CallError, Caller, Fleet, Seen, State};
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::handover::HandoverStatus;
 use domain::{Problem, ProblemKind};
 use futures::future::join_all;

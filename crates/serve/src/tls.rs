@@ -4,7 +4,7 @@
 //! starts. So there are no certificate files to copy or to renew, and only a process with the token can call a replica or
 //! answer as one. Only TLS 1.3 is used: recorded traffic stays unreadable even if the token is lost later.
 
-use cluster::{Host, Secrets};
+use config::{Host, Secrets};
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair, KeyUsagePurpose,
     PKCS_ED25519, SanType,

@@ -9,7 +9,7 @@
 use crate::CallError;
 use crate::guard::{self, CLUSTER_HEADER};
 use actix_web::{HttpRequest, web};
-use cluster::{ClusterId, Member, Secrets};
+use config::{ClusterId, Member, Secrets};
 use domain::{Problem, ProblemKind};
 
 /// The version of this program. `packaging/release` adds the commit.

@@ -4,7 +4,7 @@
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
 use actix_web::web::{self, ServiceConfig};
-use cluster::{Member, Secrets};
+use config::{Member, Secrets};
 use rustix::process::{Signal, getpid, kill_process};
 use serve::{Limits, Readiness, Server, telemetry};
 use std::net::Ipv4Addr;
@@ -14,7 +14,7 @@ use std::time::Duration;
 async fn a_process_counts_its_requests_and_shuts_down_gracefully_on_sigterm() {
     telemetry::start("catalogA");
     let dir = tempfile::tempdir().unwrap();
-    let name: cluster::ReplicaName = "catalogA".parse().unwrap();
+    let name: config::ReplicaName = "catalogA".parse().unwrap();
     let readiness = Readiness::new(&name);
     let (tier, letter) = (name.tier(), name.letter());
     let member = Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port: 0 };

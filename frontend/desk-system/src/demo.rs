@@ -7,7 +7,7 @@ use crate::events::{Cause, EventKind};
 use crate::replicas::fleet;
 use actix_web::HttpRequest;
 use actix_web::web::Data;
-use cluster::{Host, Member, Paths, ReplicaName};
+use config::{Host, Member, Paths, ReplicaName};
 use desk::access::AdministratorForm;
 use desk::page::PageResult;
 use domain::{Problem, ProblemKind};

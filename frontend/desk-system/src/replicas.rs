@@ -10,7 +10,7 @@ use crate::event_list::EventList;
 use crate::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
 use actix_web::web::{Data, Path};
 use askama::Template;
-use cluster::{ReplicaName, Tier};
+use config::{ReplicaName, Tier};
 use desk::access::{Administrator, AdministratorEvents, Desk};
 use desk::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::{Problem, ProblemKind};

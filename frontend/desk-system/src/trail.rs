@@ -136,7 +136,7 @@ impl Inner {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use cluster::{Member, ReplicaName};
+    use config::{Member, ReplicaName};
     use serde_json::json;
     use std::net::Ipv4Addr;
 

@@ -28,7 +28,7 @@ use crate::backups::Backups;
 use crate::frontends::Frontends;
 use crate::offsite_copy::OffsiteCopy;
 use crate::order_webhook::OrderWebhook;
-use cluster::{AlarmSettings, Member};
+use config::{AlarmSettings, Member};
 use exchange::{LocalStatus, RecordFile};
 use fault::{Fault, Translations};
 use observation::{Observation, Replica};

@@ -20,7 +20,7 @@ use crate::Config;
 use crate::frontends::Frontends;
 use backup::directory::BackupDirectory;
 use backup::status::BackupStatus;
-use cluster::{BackupSettings, Member, ReplicaName};
+use config::{BackupSettings, Member, ReplicaName};
 use domain::Problem;
 use futures::future::join_all;
 use http::BackupRequest;

@@ -4,7 +4,7 @@
 //! two or none.
 
 use crate::Config;
-use cluster::{Member, Roster, Tier};
+use config::{Member, Roster, Tier};
 use serve::{Caller, Fleet, Seen, State};
 use std::sync::Arc;
 use tokio::sync::watch;

@@ -3,18 +3,18 @@
 
 pub mod alarms;
 pub mod backups;
-mod config;
 mod covers;
 pub mod frontends;
 pub mod offsite_copy;
 mod order_webhook;
+mod own_config;
 
-pub use config::Config;
 pub use covers::CoverFetcher;
+pub use own_config::Config;
 
 use alarms::{Alarms, Sources};
 use backups::Backups;
-use cluster::{Member, ShopMark};
+use config::{Member, ShopMark};
 use frontends::Frontends;
 use offsite_copy::OffsiteCopy;
 use order_webhook::OrderWebhook;

@@ -8,7 +8,7 @@ pub(crate) mod recovery;
 mod report;
 
 pub use backup::KeyPair;
-pub use cluster::{BucketField, BucketSettings};
+pub use config::{BucketField, BucketSettings};
 pub use offsite::job::Target;
 pub use offsite::{Cause, Failure, RecoveryFile, TestReport};
 pub use report::{OffsiteFault, Report};
@@ -18,7 +18,7 @@ use crate::frontends::Frontends;
 use crate::{Config, Operations};
 use actix_web::HttpResponse;
 use actix_web::web::Data;
-use cluster::Member;
+use config::Member;
 use futures::future::join_all;
 use offsite::job::{Job, OffsiteDetail, Outcome};
 use offsite::records::{Backlog, Records};

@@ -11,7 +11,7 @@ pub use openapi::webhooks as describe_webhooks;
 use crate::Config;
 use crate::alarms::webhook::{CallFailure, Webhooks};
 use crate::frontends::Frontends;
-use cluster::{Restore, WebhookSettings};
+use config::{Restore, WebhookSettings};
 use derive_more::From;
 use domain::{MINUTE_MS, Problem};
 use message::Message;

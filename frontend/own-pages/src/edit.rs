@@ -187,7 +187,7 @@ impl Edit<'_> {
                 check(text, MAX_TITLE)?;
             }
         }
-        if text.len() > store::MAX_TEXT_BYTES {
+        if text.len() > records::MAX_TEXT_BYTES {
             return Err(EditRefusal::TooLarge);
         }
         self.slots.set(&field.name(), text);
@@ -345,7 +345,7 @@ mod tests {
         };
         assert_eq!(with_notes(MAX_NOTE).err(), Some(EditRefusal::TooLarge));
         let full = with_notes(550).expect("fits");
-        assert_eq!(store::Contents::default().edit_as(1 << 41, |edit| full.slots.write(edit, 1 << 41)), Ok(()));
+        assert_eq!(records::Contents::default().edit_as(1 << 41, |edit| full.slots.write(edit, 1 << 41)), Ok(()));
         let one_more = PageForm::new(Action::AddBooks(vec![ItemId(501)]), "");
         assert_eq!(send(&page, &[], &one_more).err(), Some(EditRefusal::TooManyBooks));
     }

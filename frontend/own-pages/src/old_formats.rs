@@ -9,9 +9,9 @@ use crate::slots::{Slots, fingerprint};
 use crate::{PageField, PageId, PageStore};
 use domain::ItemId;
 use pulldown_cmark::Parser;
+use records::{Edit, Kind, ObjectsError, StoreError};
 use serve::clock;
 use settings::legal_text::{Paragraph, paragraphs};
-use store::{Edit, Kind, ObjectsError, StoreError};
 
 /// A setting, by the id of its page.
 const SETTING: Kind<String> = Kind::long_text("");
@@ -50,7 +50,7 @@ fn take_over(page: &mut Edit, id: &PageId, text: &str) {
     if id.is_picks() {
         take_picks(&mut slots, text);
     } else {
-        let escaped = Some(from_plain(text)).filter(|escaped| escaped.len() <= store::MAX_TEXT_BYTES);
+        let escaped = Some(from_plain(text)).filter(|escaped| escaped.len() <= records::MAX_TEXT_BYTES);
         slots.set(&PageField::Text.name(), escaped.unwrap_or_else(|| text.into()));
     }
     slots.write(page, clock::now_ms());
@@ -85,7 +85,7 @@ fn from_plain(text: &str) -> String {
 mod tests {
     use super::*;
     use crate::markdown::to_html;
-    use store::Contents;
+    use records::Contents;
 
     #[test]
     fn an_about_text_looks_as_it_did() {

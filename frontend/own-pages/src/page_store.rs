@@ -10,13 +10,13 @@ use crate::{EditRefusal, Page, PageForm, PageId, Site};
 use domain::Problem;
 use futures::{StreamExt as _, stream};
 use parking_lot::Mutex;
+use records::{Contents, Kind, ObjectsError, Store, StoreError, Table};
 use serve::clock;
 use settings::SettingsStore;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use store::{Contents, Kind, ObjectsError, Store, StoreError, Table};
 use tier_clients::catalogs::Catalogs;
 
 /// A change at another frontend is visible here after at most this time.
@@ -231,7 +231,7 @@ impl PageStore {
     pub async fn save(&self, id: &PageId, form: &PageForm) -> Result<bool, PageError> {
         let site = self.latest().await.map_err(PageError::Store)?;
         self.finish_takeover(id).await?;
-        let save = |edit: &mut store::Edit| -> Result<bool, PageError> {
+        let save = |edit: &mut records::Edit| -> Result<bool, PageError> {
             let slots = with_defaults(id, Slots::from_table(edit));
             let changes_field = form.changes_any(&slots);
             let now_ms = clock::now_ms();
@@ -255,7 +255,7 @@ impl PageStore {
     /// Moves a page before its neighbour in the menu and on the home page.
     pub async fn move_up(&self, id: &PageId) -> Result<(), PageError> {
         let order = self.latest().await.map_err(PageError::Store)?.order_after_move_up(id);
-        let reorder = |index: &mut store::Edit| {
+        let reorder = |index: &mut records::Edit| {
             let mut slots = Slots::from_table(index);
             slots.set(slot::ORDER, order);
             slots.write(index, clock::now_ms());
@@ -276,7 +276,7 @@ impl PageStore {
         Ok(())
     }
 
-    async fn change_index<T>(&self, change: impl FnOnce(&mut store::Edit) -> T) -> Result<(), StoreError> {
+    async fn change_index<T>(&self, change: impl FnOnce(&mut records::Edit) -> T) -> Result<(), StoreError> {
         self.index.change(change).await?;
         self.state.lock().update_index(&self.index);
         Ok(())

@@ -3,7 +3,7 @@
 //! If two frontends write a slot without seeing each other, the page has both versions. Customers see the later one, and the desk shows
 //! the other until staff have chosen.
 
-use store::{Contents, Edit, Versions};
+use records::{Contents, Edit, Versions};
 
 /// More than the bytes that an object needs for a version besides its name and text.
 const VERSION_OVERHEAD: usize = 160;

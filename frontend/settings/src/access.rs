@@ -62,7 +62,7 @@ impl AccessFile {
         if *stored == Some(access) {
             return;
         }
-        match cluster::replace_file(&self.path, serde_json::json!(access).to_string().as_bytes(), 0o600) {
+        match config::replace_file(&self.path, serde_json::json!(access).to_string().as_bytes(), 0o600) {
             Ok(()) => *stored = Some(access),
             Err(error) => tracing::warn!(%error, "this frontend can't remember whether the shop is public"),
         }

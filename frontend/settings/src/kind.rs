@@ -46,7 +46,7 @@ impl Kind {
         match self {
             Self::Paragraph | Self::Password => PARAGRAPH,
             Self::Table => TABLE,
-            Self::Page => store::MAX_TEXT_BYTES,
+            Self::Page => records::MAX_TEXT_BYTES,
             Self::Internal(bytes) => *bytes,
             _ => LINE,
         }

@@ -6,7 +6,7 @@ use crate::record::{self, TEXT};
 use crate::secret::SECRETS;
 use domain::address::AddressFormat;
 use domain::customer::Country;
-use store::{Contents, Edit};
+use records::{Contents, Edit};
 
 impl SettingsStore {
     /// Encrypts the secrets that release 0.2 stored as plain text under their setting's name. Until then they are read like any

@@ -3,7 +3,7 @@
 use super::cipher::SettingsCipher;
 use super::secret::{SECRETS, Secret};
 use super::{Setting, SettingTexts};
-use store::{Contents, Edit, Kind};
+use records::{Contents, Edit, Kind};
 
 pub(super) const TEXT: Kind<String> = Kind::long_text("");
 

@@ -6,11 +6,11 @@ use super::cipher::SettingsCipher;
 use super::zip_table::ZipTables;
 use super::{Deployment, Draft, Setting, SettingError, SettingTexts, SettingsForm, ShopSettings, record, stripe_key};
 use derive_more::From;
+use records::{Contents, Edit, ObjectsError, Store, StoreError, Table};
 use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
-use store::{Contents, Edit, ObjectsError, Store, StoreError, Table};
 use text::{ENGLISH, Texts};
 use tokio::sync::watch;
 

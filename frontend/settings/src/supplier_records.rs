@@ -73,7 +73,7 @@ pub(crate) fn names_after_change(
 impl ShopSettings {
     /// Reads only the settings about suppliers, from the states of their object as JSON.
     pub fn suppliers_from_states(states: &[String]) -> Option<Self> {
-        let table = store::Contents::from_states(states);
+        let table = records::Contents::from_states(states);
         let settings = [Setting::Suppliers, Setting::SupplierNames, Setting::SupplierLayouts];
         Self::read(settings.map(|setting| (setting, record::plain_text(&table, setting))).into(), ENGLISH).ok()
     }

@@ -4,7 +4,7 @@
 
 use crate::{Setting, ShopSettings};
 use pricing::ZipRates;
-use store::{Files, ObjectsError, Store, StoreError};
+use records::{Files, ObjectsError, Store, StoreError};
 
 /// Maximum rows of a table. The United States have about 42,000 codes.
 pub const MAX_CODES: usize = 100_000;

@@ -45,5 +45,5 @@ pub struct Shop {
     pub changes: common::change_record::ChangeRecord,
     /// The currency sign after prices: `€`.
     pub currency: Arc<common::currency::Currency>,
-    store: store::Store,
+    store: records::Store,
 }

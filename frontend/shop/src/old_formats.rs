@@ -16,11 +16,11 @@ use domain::balance::BalanceId;
 use domain::discount::CodeName;
 use domain::till::TillLine;
 use domain::{Money, Problem};
+use records::{Contents, Fields, Kind};
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
-use store::{Contents, Fields, Kind};
 use unicode_normalization::UnicodeNormalization as _;
 
 const RETRY_PAUSE: Duration = Duration::from_secs(1);

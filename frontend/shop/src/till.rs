@@ -19,14 +19,14 @@ mod fetched;
 mod files;
 mod import;
 pub mod link;
-mod records;
 mod same_receipt;
+mod stored;
 mod undo;
 
 pub use answers::{Answer, AnswerOutcome, OpenQuestion};
 pub use files::{FileChoices, TillFile, Unclear};
 pub use import::{ImportPart, LineOutcome, Tally};
-pub use records::{Batch, LastImport, MAX_QUESTIONS, Question, Ticket, TillState};
+pub use stored::{Batch, LastImport, MAX_QUESTIONS, Question, Ticket, TillState};
 pub use undo::UndoPart;
 
 use crate::buying::counter::{Counter, HandOverError};
@@ -40,11 +40,11 @@ use domain::sale::{Basket, QuoteLine};
 use domain::till::TillLine;
 use domain::{Buyer, Fulfilment, ItemState, OperatorName, OrderId, Problem, Quantity};
 use link::LinkRecords;
-use records::Records;
+use records::Store;
 use session::Seen;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use store::Store;
+use stored::Records;
 
 /// Sales that are made at once. They share commits.
 const CONCURRENT_SALES: usize = 32;

@@ -67,9 +67,9 @@ async fn no_order_is_priced_without_the_stored_settings_and_staff_can_correct_th
     let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
     guest.puts_in(1, 1).await;
     let page = guest.opens("/checkout").await;
-    let from_another_version = |edit: &mut store::Edit| {
+    let from_another_version = |edit: &mut records::Edit| {
         for (name, text) in [("country", "DE"), ("vat", "DE seven")] {
-            edit.put(&store::Kind::long_text(""), name, &text.to_owned());
+            edit.put(&records::Kind::long_text(""), name, &text.to_owned());
         }
     };
     stage.shops[0].settings.change(from_another_version).await.expect("stored");

@@ -3,7 +3,7 @@
 use crate::stage::Stage;
 use domain::ItemId;
 use own_pages::PageId;
-use store::{Edit, Kind};
+use records::{Edit, Kind};
 use tier_clients::cache::CacheMode;
 
 const SETTING: Kind<String> = Kind::long_text("");

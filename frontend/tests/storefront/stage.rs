@@ -4,7 +4,7 @@
 use crate::fakes::{self, World, book};
 use actix_web::rt;
 use actix_web::web::{Data, ServiceConfig};
-use cluster::{Member, ReplicaName, Secrets};
+use config::{Member, ReplicaName, Secrets};
 use frontend::start::{Settings, Tiers, bind};
 use reqwest::{Client, Method, RequestBuilder, Response, StatusCode};
 use serde_json::{Value, json};
@@ -163,10 +163,10 @@ impl Stage {
             orders: of("order"),
             carts: of("cart"),
             share_database: false,
-            trusted_proxies: cluster::TrustedProxies::default(),
+            trusted_proxies: config::TrustedProxies::default(),
             env_cfg: None,
             own_folder: None,
-            paths: cluster::Paths::new(dir.path()),
+            paths: config::Paths::new(dir.path()),
         };
         let client = web_client::plain().redirect(reqwest::redirect::Policy::none()).build().expect("a client");
         let mut stage =

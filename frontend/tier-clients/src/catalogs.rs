@@ -16,7 +16,7 @@ mod supplier_lists;
 use crate::failure_log::log_failed_call;
 use crate::replicas::Replicas;
 use crate::round_robin::{RoundRobin, Traffic};
-use cluster::{Member, ReplicaName, Tier};
+use config::{Member, ReplicaName, Tier};
 use domain::item::TopicCount;
 use domain::timeouts::{self, Patience};
 use domain::{ItemId, ItemState, Problem, ProblemKind};

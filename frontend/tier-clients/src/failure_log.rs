@@ -1,6 +1,6 @@
 //! Logs calls that a replica did not answer.
 
-use cluster::ReplicaName;
+use config::ReplicaName;
 use serve::Fleet;
 use std::fmt::Display;
 

@@ -11,7 +11,7 @@ mod replicas;
 mod requests;
 
 use actor::Actors;
-use cluster::Member;
+use config::Member;
 use crdt::{Actor, CounterMap, Object};
 use domain::{Problem, ProblemKind};
 use futures::FutureExt as _;

@@ -22,7 +22,7 @@ mod turns;
 
 use crate::replicas::Replicas;
 use crate::round_robin::Turn;
-use cluster::{Member, ReplicaName, Tier};
+use config::{Member, ReplicaName, Tier};
 use domain::order::{Outcome, Purchase, Receipt};
 use domain::sale::Refused;
 use domain::timeouts::{self, Patience};

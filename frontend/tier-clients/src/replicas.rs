@@ -4,7 +4,7 @@
 
 use crate::counter::Counter;
 use crate::serving_replica;
-use cluster::{Member, ReplicaName, Tier};
+use config::{Member, ReplicaName, Tier};
 use domain::timeouts::Patience;
 use parking_lot::Mutex;
 use serde::Serialize;

@@ -10,7 +10,7 @@
 //!
 //! The turn only decides which replica is asked first. `orders.rs` moves on to the others if that replica fails.
 
-use cluster::Member;
+use config::Member;
 
 /// How many requests a replica may get ahead of the next replica. At this lead the turn passes even within a batch, so
 /// that one replica doesn't get the whole of a burst.

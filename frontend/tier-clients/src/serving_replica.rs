@@ -3,7 +3,7 @@
 //! The name is a task-local value, like the request id. So the services between a handler and these clients need not pass it on,
 //! and a refusal has it too.
 
-use cluster::ReplicaName;
+use config::ReplicaName;
 use std::cell::Cell;
 use std::pin::Pin;
 

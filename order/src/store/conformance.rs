@@ -4,7 +4,7 @@
 mod listing;
 
 use super::{JOURNALLED, OrderTables, Store};
-use cluster::Tier;
+use config::Tier;
 use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, DueDocument, Letterhead};
 use domain::booking::{Booking, Direction};

@@ -6,7 +6,7 @@ pub(super) mod events;
 pub(super) mod listing;
 mod machine;
 
-use cluster::Tier;
+use config::Tier;
 use domain::order::{ListPosition, Order};
 use domain::sale::SaleRef;
 use domain::{Buyer, OrderId, OrderNumber};

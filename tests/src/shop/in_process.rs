@@ -2,7 +2,7 @@
 
 use super::{Cluster, READY_WITHIN};
 use crate::{online, wait_until};
-use cluster::Tier;
+use config::Tier;
 use futures::future::LocalBoxFuture;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::collections::BTreeMap;

@@ -54,7 +54,7 @@ mod used_books;
 mod waiting_orders;
 mod wish_list;
 
-use cluster::Tier;
+use config::Tier;
 use futures::TryFutureExt as _;
 use futures::future::LocalBoxFuture;
 use std::ffi::OsString;

@@ -4,7 +4,7 @@ mod format_7;
 mod offers;
 mod offsite_sample;
 
-use cluster::Tier;
+use config::Tier;
 use pg_cluster::{Cluster as Database, Server};
 use reqwest::Method;
 use serde_json::{Value, json};

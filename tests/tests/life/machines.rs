@@ -86,7 +86,7 @@ impl Shop {
     /// Gives the second machine the secrets of the first.
     fn copy_secrets(&self) {
         fs::create_dir_all(self.data(2)).expect("created");
-        for file in cluster::SECRET_FILES.into_iter().filter(|file| self.data(1).join(file).exists()) {
+        for file in config::SECRET_FILES.into_iter().filter(|file| self.data(1).join(file).exists()) {
             fs::copy(self.data(1).join(file), self.data(2).join(file)).expect("copied");
         }
     }

@@ -32,7 +32,7 @@ mod till;
 mod unsafe_postgres;
 mod updates;
 
-use cluster::Tier;
+use config::Tier;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Data opens only with its own secrets, and only its owner can read it.
 
 use super::{assert_start_refused, objection};
-use cluster::SECRET_FILES;
+use config::SECRET_FILES;
 use pg_cluster::Cluster as Database;
 use std::collections::BTreeSet;
 use std::fs;
@@ -126,7 +126,7 @@ async fn no_invoice_is_issued_for_a_customer_who_cannot_be_decrypted() {
     let page = format!("/desk/orders/{}", orders(&shop.customer(), "ada@example.org").await.integer("/number"));
     shop.closes().await;
     // With another names.token, the desk's session stays valid.
-    cluster::write_secret(shop.paths().root(), "names.token", &"7".repeat(64)).expect("written");
+    config::write_secret(shop.paths().root(), "names.token", &"7".repeat(64)).expect("written");
     succeeds(shop, &["secrets", "accept", "--although-customers-are-lost"]).await;
     shop.opens().await;
     service.submits(&page, &[("to", "packed")]).await;

@@ -2,7 +2,7 @@
 //!
 //! No attack may change data or keep the shop from serving customers, and the resources that it uses are limited.
 
-use cluster::Tier;
+use config::Tier;
 use futures::future::join_all;
 use reqwest::{Method, RequestBuilder};
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! Orders with several lines are sold completely or not at all, regardless of which replicas hold the units and who else
 //! buys.
 
-use cluster::Tier;
+use config::Tier;
 use domain::Problem;
 use futures::future::join_all;
 use public_api::v1::Order;

@@ -1,7 +1,7 @@
 //! Checkout of a cart makes one order despite crashes and concurrent requests. Afterwards exactly the purchased items are
 //! gone from the cart.
 
-use cluster::Tier;
+use config::Tier;
 use domain::Problem;
 use futures::future::{join, join_all};
 use public_api::v1::Order;

@@ -1,7 +1,7 @@
 //! Import of CSV files at the desk: a file is checked completely before any change, imported while the shop sells, and
 //! reported row by row.
 
-use cluster::Tier;
+use config::Tier;
 use reqwest::Method;
 use std::fmt::Write as _;
 use std::fs;

@@ -1,6 +1,6 @@
 //! Confirmed orders survive a restart, a power failure, a lost disk and restored old data.
 
-use cluster::Tier;
+use config::Tier;
 use futures::future::join_all;
 use std::assert_matches;
 use std::collections::BTreeMap;

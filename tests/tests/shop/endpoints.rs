@@ -1,6 +1,6 @@
 //! Compares the route tables with a running shop and with its published OpenAPI document.
 
-use cluster::Tier;
+use config::Tier;
 use std::assert_matches;
 use std::collections::BTreeSet;
 use tests::endpoints::{Endpoint, Guard, Style, endpoints, example_path};

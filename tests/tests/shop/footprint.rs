@@ -1,6 +1,6 @@
 //! Each process of a small shop starts quickly and uses little memory.
 
-use cluster::Tier;
+use config::Tier;
 use std::fs;
 use std::time::{Duration, Instant};
 use tests::Cluster;

@@ -1,7 +1,7 @@
 //! Freshness of the data shown: changes appear soon, a customer's own purchases at once, and no customer sees an older state
 //! again.
 
-use cluster::Tier;
+use config::Tier;
 use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;

@@ -3,7 +3,7 @@
 //! Every request gets an answer, never with status 500, and errors have the endpoint's format. The processes keep running,
 //! and the books and orders match the real purchases. `FUZZ_SEED` repeats a run; `FUZZ_ROUNDS` sets its length.
 
-use cluster::Tier;
+use config::Tier;
 use futures::stream::{self, StreamExt as _};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;

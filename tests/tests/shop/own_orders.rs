@@ -1,7 +1,7 @@
 //! `GET /api/v1/orders` and `/orders`: customers see all their orders while any one order replica is dead, and no orders of
 //! others.
 
-use cluster::Tier;
+use config::Tier;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

@@ -1,6 +1,6 @@
 //! Customers' data is private: no page of the desk shows it, and other customers can't read or change it by guessing.
 
-use cluster::Tier;
+use config::Tier;
 use reqwest::Method;
 use reqwest::header::ACCEPT;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! Search in a running shop: results, the delay of changes, and lost or damaged indexes.
 
-use cluster::Tier;
+use config::Tier;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::time::Duration;

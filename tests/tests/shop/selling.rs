@@ -1,6 +1,6 @@
 //! Sales under load: exactly the stocked units are sold, and one key makes one order.
 
-use cluster::Tier;
+use config::Tier;
 use domain::ItemId;
 use futures::future::join_all;
 use placement::home;

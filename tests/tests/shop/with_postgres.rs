@@ -4,7 +4,7 @@ mod restore;
 mod standby;
 mod start;
 
-use cluster::Tier;
+use config::Tier;
 use pg_cluster::Cluster as Database;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};

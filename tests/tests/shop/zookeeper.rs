@@ -1,7 +1,7 @@
 //! A shop whose cart replicas find each other with a real ZooKeeper. No request for a list may fail, whatever happens to
 //! ZooKeeper or its data.
 
-use cluster::{SECRET_FILES, Tier};
+use config::{SECRET_FILES, Tier};
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};

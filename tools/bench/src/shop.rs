@@ -8,7 +8,7 @@ mod usage;
 use crate::error::{BenchError, While};
 use crate::floor::client;
 use activity::Activity;
-use cluster::{Paths, ReplicaName, Secrets, Tier};
+use config::{Paths, ReplicaName, Secrets, Tier};
 use launch::{Program, RunDir, Signal, TemporaryShop};
 use load_client::Faults;
 use serde_json::Value;

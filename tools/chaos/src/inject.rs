@@ -282,12 +282,12 @@ async fn noticed(shop: &Shop, replica: Replica, before: ActorId) -> Option<(Stop
 }
 
 fn copy_everything(shop: &Shop, replica: Replica, to: &Path) -> Result<(), ChaosError> {
-    let (from, there) = (shop.paths(), cluster::Paths::new(to));
+    let (from, there) = (shop.paths(), config::Paths::new(to));
     files::copy(&shop.data_of(replica), &there.replica_dir(&name(replica))).during("copying the data")?;
     let witness = there.witness(&name(replica));
     std::fs::create_dir_all(witness.parent().unwrap_or(to)).during("making a directory")?;
     std::fs::copy(from.witness(&name(replica)), witness).during("copying the witness")?;
-    for secret in cluster::SECRET_FILES.into_iter().filter(|secret| from.root().join(secret).exists()) {
+    for secret in config::SECRET_FILES.into_iter().filter(|secret| from.root().join(secret).exists()) {
         std::fs::copy(from.root().join(secret), to.join(secret)).during("copying the secrets")?;
     }
     Ok(())

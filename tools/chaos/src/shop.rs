@@ -14,7 +14,7 @@ use crate::error::{ChaosError, While as _};
 use crate::fault::{Caller, Link, Replica};
 use crate::payments::provider::Provider;
 use crate::proxy::Proxies;
-use cluster::{Paths, ReplicaName, Secrets};
+use config::{Paths, ReplicaName, Secrets};
 use launch::{Ports, Program, TemporaryShop};
 use std::collections::BTreeMap;
 use std::fs;
@@ -201,7 +201,7 @@ impl Shop {
     }
 }
 
-/// Returns the name of a replica as the `cluster` crate has it.
+/// Returns the name of a replica as the `config` crate has it.
 pub(crate) fn name(replica: Replica) -> ReplicaName {
     replica.as_str().parse().expect("these names are those of env.cfg")
 }

@@ -3,7 +3,7 @@
 use crate::shop::{Shop, failed};
 use backup::Row;
 use catalog::SupplierLists;
-use cluster::{Roster, Tier};
+use config::{Roster, Tier};
 use domain::ChangeKind;
 use domain::supplier::Supplier;
 use frontend::{SETTINGS_KEY, ShopSettings};

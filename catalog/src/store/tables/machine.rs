@@ -3,7 +3,7 @@
 use super::books::write_books;
 use super::{Tables, balances, covers, ledger};
 use crate::followers::ChangedBooks;
-use cluster::ReplicaName;
+use config::ReplicaName;
 use journal::{ActorId, Arrived};
 use replica::Stored;
 use sql::Data;

@@ -220,9 +220,9 @@ async fn a_static_membership_always_lists_all_members() {
     let roster = tier::roster("127.0.0.1:1");
     let text = roster.members().iter().map(|one| format!("{0}_ip={1}\n{0}_port={2}\n", one.name, one.host, one.port));
     let text: String = text.collect();
-    let roster = cluster::Roster::parse(&text, "env.cfg".as_ref()).expect("no mistakes");
+    let roster = config::Roster::parse(&text, "env.cfg".as_ref()).expect("no mistakes");
     let cluster = CLUSTER.parse().expect("an id");
-    let settings = membership::Settings::new(&roster, cluster::Tier::Order, cluster, || 5);
+    let settings = membership::Settings::new(&roster, config::Tier::Order, cluster, || 5);
     let stranger = settings.clone().registering(&"orderZ".parse().expect("a name"), membership::BootId::from_bits(1));
     assert_eq!(stranger.expect_err("not in env.cfg").to_string(), "orderZ is not one of the order replicas in env.cfg");
     let static_one = Membership::start(settings);

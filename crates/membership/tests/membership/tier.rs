@@ -1,7 +1,7 @@
 //! The members of the tested tier, and functions that wait for their views.
 
 use crate::server::WAIT_TIMEOUT;
-use cluster::{ClusterId, ReplicaName, Roster, Tier};
+use config::{ClusterId, ReplicaName, Roster, Tier};
 use membership::{BootId, Membership, Settings, Timing, View};
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -2,7 +2,7 @@
 
 use super::{Bucket, Depth, TestReport};
 use crate::Cause;
-use cluster::{BucketField, BucketSettings};
+use config::{BucketField, BucketSettings};
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpListener;
 use std::sync::mpsc::{self, Receiver};

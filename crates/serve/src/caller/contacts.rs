@@ -1,6 +1,6 @@
 //! The connections to each replica, and what probes have shown about the way there.
 
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::timeouts::{self, ASSUMED_ROUND_TRIP, MAX_ROUND_TRIP};
 use parking_lot::Mutex;
 use reqwest::Client;

@@ -1,7 +1,7 @@
 //! Errors of calls between replicas, by what the caller can do next.
 
 use crate::version::VERSION;
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::{Problem, ProblemKind};
 use public_api::classic;
 use std::error::Error;

@@ -1,7 +1,7 @@
 //! Tests of renewals and restarts, with real files and a clock that the test sets.
 
 use super::{COPY_FILE, Certificate, CertificateError, CertificateFault, CertificateStatus};
-use cluster::CertificateFiles;
+use config::CertificateFiles;
 use domain::DAY_MS;
 use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair, date_time_ymd};
 use std::fs;

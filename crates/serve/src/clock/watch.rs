@@ -5,7 +5,7 @@ use crate::Insider;
 use crate::endpoint::{Endpoint, internal};
 use crate::input::Json;
 use actix_web::HttpResponse;
-use cluster::Paths;
+use config::Paths;
 use parking_lot::Mutex;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -60,7 +60,7 @@ async fn confirm(_: Insider, Json(confirmed): Json<ClockJump>) -> HttpResponse {
 
 fn record(file: &Path, jump: Option<ClockJump>) -> io::Result<()> {
     let Some(jump) = jump else { return if file.exists() { fs::remove_file(file) } else { Ok(()) } };
-    cluster::replace_file(file, &serde_json::to_vec(&jump)?, 0o644)
+    config::replace_file(file, &serde_json::to_vec(&jump)?, 0o644)
 }
 
 /// Reads again if the process was suspended between the two clocks.

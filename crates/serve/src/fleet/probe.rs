@@ -6,7 +6,7 @@
 use super::table::{Finding, Table};
 use crate::caller::{Answer, CallError, Caller, Failure};
 use crate::health::Ready;
-use cluster::Member;
+use config::Member;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use std::sync::Arc;
 use std::time::{Duration, Instant};

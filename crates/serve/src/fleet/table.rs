@@ -4,7 +4,7 @@ use crate::certificate::CertificateStatus;
 use crate::clock::{self, ClockJump};
 use crate::disk::DiskStatus;
 use crate::health::Ready;
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use derive_more::Display;
 use domain::timeouts::MAX_ROUND_TRIP;
 use serde_json::{Value, json};
@@ -351,7 +351,7 @@ impl Row {
 #[cfg(test)]
 mod tests {
     use super::{Finding, State, Table};
-    use cluster::{Member, ReplicaName};
+    use config::{Member, ReplicaName};
     use std::net::Ipv4Addr;
 
     fn name(text: &str) -> ReplicaName {

@@ -1,6 +1,6 @@
 //! Errors of a server, with messages that state the remedy.
 
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use std::io;
 
 /// Why a server can't start, or has failed.

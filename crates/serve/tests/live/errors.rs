@@ -200,7 +200,7 @@ async fn own_id() -> impl Responder {
     web::Json(request_id::current().map(|id| id.to_string()))
 }
 
-async fn relayed(next: web::Data<(Caller, cluster::Member)>) -> String {
+async fn relayed(next: web::Data<(Caller, config::Member)>) -> String {
     let (caller, member) = next.get_ref();
     caller.get(member, "/own_id", Duration::from_secs(5)).await.unwrap()
 }

@@ -2,7 +2,7 @@
 
 use crate::stage::{WAIT_TIMEOUT, caller, free_port, listener, member, secrets, start};
 use actix_web::web::ServiceConfig;
-use cluster::{Member, Secrets};
+use config::{Member, Secrets};
 use domain::timeouts::MAX_ROUND_TRIP;
 use serde_json::{Value, json};
 use serve::{CallError, Fleet, State};

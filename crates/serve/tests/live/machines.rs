@@ -2,7 +2,7 @@
 
 use crate::stage::{Running, caller, member, secrets, start, start_with};
 use actix_web::web;
-use cluster::{CertificateFiles, Secrets};
+use config::{CertificateFiles, Secrets};
 use serve::{Caller, Certificate, Insider, Operator, OwnMachine};
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
@@ -151,7 +151,7 @@ async fn only_the_own_machine_needs_no_token() {
 #[tokio::test]
 async fn replicas_from_before_and_after_a_restore_refuse_each_other() {
     for old in [secrets(), secrets_of_several_machines()] {
-        let new = Secrets { restores: vec![cluster::Restore { at_ms: 2, backup_ms: 1 }], ..old.clone() };
+        let new = Secrets { restores: vec![config::Restore { at_ms: 2, backup_ms: 1 }], ..old.clone() };
         for (server, client) in [(&old, &new), (&new, &old)] {
             let shop = shop(server);
             let ask = async |secrets| caller(secrets).get::<String>(&shop.member, "/replicas", TIMEOUT).await;

@@ -1,7 +1,7 @@
 //! Starts servers for the tests, and simulates faulty replicas.
 
 use actix_web::web::ServiceConfig;
-use cluster::{Member, Secrets};
+use config::{Member, Secrets};
 use serve::{Bound, Caller, Certificate, Limits, Readiness, ServeError, Server, Stopper};
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -20,7 +20,7 @@ pub(crate) fn secrets() -> Secrets {
 
 /// A member on this machine. With port 0, the system chooses the port.
 pub(crate) fn member(name: &str, port: u16) -> Member {
-    let name: cluster::ReplicaName = name.parse().unwrap();
+    let name: config::ReplicaName = name.parse().unwrap();
     let (tier, letter) = (name.tier(), name.letter());
     Member { name, tier, letter, host: Ipv4Addr::LOCALHOST.into(), port }
 }

@@ -6,7 +6,7 @@ use super::state::Condition;
 use crate::System;
 use crate::events::{Cause, Event};
 use askama::Template;
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::handover::HandoverStatus;
 use serve::recent::{Count, WINDOW_S};
 use serve::{Seen, State, clock};

@@ -1,7 +1,7 @@
 //! The state of each replica, and the sentence that sums them up. Pure.
 
 use crate::events::{Cause, Event, EventKind};
-use cluster::{ReplicaName, Tier};
+use config::{ReplicaName, Tier};
 use serve::stand_in::stand_in_for;
 use serve::{Seen, State};
 use text::Texts;

@@ -1,7 +1,7 @@
 //! Adding a replica: the commands to enter, and its progress.
 
 use super::{Check, OperatorStep, Sign, answers, find, lag, others};
-use cluster::{Member, ReplicaName, Tier};
+use config::{Member, ReplicaName, Tier};
 use serve::State;
 use shop::system::census::ReplicaStatus;
 use text::areas::DeskPlanTexts;

@@ -1,6 +1,6 @@
 //! Replicas for the tests of plans.
 
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use serde_json::{Value, json};
 use serve::{Seen, State};
 use shop::system::census::ReplicaStatus;

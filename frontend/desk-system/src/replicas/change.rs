@@ -14,7 +14,7 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
 use askama::Template;
-use cluster::{ReplicaName, Tier};
+use config::{ReplicaName, Tier};
 use desk::access::{Administrator, AdministratorForm, Desk};
 use desk::page::{Notice, PageResult, Section, ok_page};
 use domain::note::Note;

@@ -10,7 +10,7 @@ use super::record::{Channel, Notice, Phase};
 use super::webhook::CallFailure;
 use super::wording::{Message, PAGE, Writer};
 use super::{Alarms, TICK, raised};
-use cluster::{Confidential, Member};
+use config::{Confidential, Member};
 use serde_json::{Value, json};
 use serve::clock;
 use settings::Setting;

@@ -7,7 +7,7 @@ use super::webhook::CallFailure;
 use crate::{Config, Operations};
 use actix_web::HttpResponse;
 use actix_web::web::Data;
-use cluster::Member;
+use config::Member;
 use domain::online_payment::provider::Failure;
 use futures::future::join_all;
 use mail::SendError;
@@ -164,5 +164,5 @@ impl RecordFile {
 
 fn write(path: &Path, record: &Record) -> io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
-    cluster::replace_file(path, &serde_json::to_vec(record)?, 0o644)
+    config::replace_file(path, &serde_json::to_vec(record)?, 0o644)
 }

@@ -6,7 +6,7 @@ use super::webhook::CallFailure;
 use crate::backups::BackupFault;
 use crate::offsite_copy::OffsiteFault;
 use backup::status::BackupStage;
-use cluster::{ReplicaName, Tier};
+use config::{ReplicaName, Tier};
 use serve::State;
 use serve::certificate::CertificateStatus;
 use serve::clock::ClockJump;

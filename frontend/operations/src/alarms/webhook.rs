@@ -1,6 +1,6 @@
 //! Calls `alarm_url`, `heartbeat_url` and `webhook_url`. Each may contain a secret, so no error names them, and no redirect is followed.
 
-use cluster::Confidential;
+use config::Confidential;
 use reqwest::header::CONTENT_TYPE;
 use reqwest::{Client, ClientBuilder, RequestBuilder, Url};
 use serde::{Deserialize, Serialize};

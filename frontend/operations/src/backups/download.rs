@@ -3,7 +3,7 @@
 use super::{Backups, http};
 use actix_web::web::Bytes;
 use backup::directory::BackupFile;
-use cluster::Member;
+use config::Member;
 use domain::{Problem, ProblemKind};
 use futures::{Stream, stream};
 use serve::{Caller, clock};

@@ -2,7 +2,7 @@
 
 use backup::directory::BackupFile;
 use backup::status::{BackupFailure, BackupStage};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::{DAY_MS, MINUTE_MS};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;

@@ -5,7 +5,7 @@ use super::schedule::{Attempt, Job, Schedule};
 use super::{BackupFault, BackupOverview};
 use backup::directory::BackupFile;
 use backup::status::{BackupFailure, BackupStage, BackupStatus};
-use cluster::{BackupSettings, ReplicaName};
+use config::{BackupSettings, ReplicaName};
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 

@@ -3,7 +3,7 @@
 //! They name no person, and lack the order's secret id. A receiver that needs more asks the API, with a token. This module does no I/O.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
-use cluster::Restore;
+use config::Restore;
 use domain::order::Order;
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use order_rules::listing::{HandoverFilter, PaymentFilter};

@@ -4,8 +4,8 @@
 use brand::{LogoHash, Photo, PictureError, Rendition};
 use bytes::Bytes;
 use moka::sync::Cache;
+use records::{Files, ObjectsError, Store, StoreError};
 use std::sync::Arc;
-use store::{Files, ObjectsError, Store, StoreError};
 use tokio::sync::Semaphore;
 
 /// Maximum bytes of the cached renditions.

@@ -1,9 +1,9 @@
 //! [`Publishers`]: the addresses that staff enter once for a publisher, for books that name no manufacturer of their own.
 
 use domain::Problem;
+use records::{Edit, Kind, Store, Table};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
-use store::{Edit, Kind, Store, Table};
 use unicode_normalization::UnicodeNormalization;
 
 /// Each shard has room for several hundred publishers.

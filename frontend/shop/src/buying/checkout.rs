@@ -29,7 +29,7 @@ use crate::orders::OrderBalances;
 use crate::orders::visitor_limits::VisitorLimits;
 use crate::people::customers::Customers;
 use crate::stock::queues::Queues;
-use cluster::Secrets;
+use config::Secrets;
 use domain::customer::{Customer, Terms};
 use domain::event::EventKind;
 use domain::follow_up::ShopMail;

@@ -11,13 +11,13 @@ use domain::draw::{Draw, DrawKey, DrawKind};
 use domain::{Problem, ProblemKind};
 use own_pages::PageStore;
 use pricing::{Discount, DiscountCode, Inapplicable, Scope};
+use records::{Edit, Fields, Kind, Record, Store, Table};
 use serde_json::{Map, Value, json};
 use session::rate_limiter::{Address, RateLimited};
 use settings::{Setting, SettingsStore};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
-use store::{Edit, Fields, Kind, Record, Store, Table};
 use uuid::Uuid;
 
 pub const MAX_CODES: usize = 1_000;

@@ -10,7 +10,7 @@
 //! nothing else. If a wrong clock causes the removal of an active attempt, both claimants see the other's mark in the last
 //! read, and withdraw.
 
-use store::{Edit, Fields, Kind, Record};
+use records::{Edit, Fields, Kind, Record};
 use uuid::Uuid;
 
 /// The key of an attempt ends with the claimant's id. Its record may have further fields.

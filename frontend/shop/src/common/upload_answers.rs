@@ -2,7 +2,7 @@
 
 use book_files::plain_table::{Meaning, RowAnswers, RowFilter};
 use domain::Problem;
-use store::{Edit, Kind, Store, Table};
+use records::{Edit, Kind, Store, Table};
 
 const ANSWER: Kind<Meaning> = Kind::json("answer ", "json");
 

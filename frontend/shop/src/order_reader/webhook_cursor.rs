@@ -2,7 +2,7 @@
 
 use super::listing::ChangeCursor;
 use domain::Problem;
-use store::{Store, Table};
+use records::{Store, Table};
 
 const CURSOR: &str = "read ";
 const SKIP: &str = "skip ";

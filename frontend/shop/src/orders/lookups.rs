@@ -11,9 +11,9 @@ use domain::customer::Customer;
 use domain::fold::folded;
 use domain::order::Order;
 use domain::{OrderId, OrderNumber};
+use records::{Kind, Store, StoreError, Table};
 use session::rate_limiter::GuessLimiter;
 use std::time::Duration;
-use store::{Kind, Store, StoreError, Table};
 
 /// Rate limit of lookups from one network address: burst, and interval of one more lookup. Order numbers are easy to guess.
 const LOOKUPS_PER_ADDRESS: (u32, Duration) = (30, Duration::from_secs(10));

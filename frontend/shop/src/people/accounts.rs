@@ -25,13 +25,13 @@ use domain::{Problem, ProblemKind};
 use moka::sync::Cache;
 use password::{Busy, Passwords, StoredPassword};
 use record::Record;
+use records::{Contents, Edit, ObjectsError, Store, StoreError};
 use serve::{ClassicRefusal, clock};
 use session::Member;
 use session::rate_limiter::{Address, GuessLimiter, RateLimited};
 use settings::SettingsStore;
 use std::sync::Arc;
 use std::time::Duration;
-use store::{Contents, Edit, ObjectsError, Store, StoreError};
 use uuid::Uuid;
 
 pub use common_passwords::is_common_password;

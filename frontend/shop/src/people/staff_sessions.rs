@@ -8,7 +8,7 @@ pub use sign_outs::SignOutRecord;
 pub use sign_outs::SignOuts;
 
 use crate::common::watchers::{Most, Watchers};
-use cluster::Secrets;
+use config::Secrets;
 use serve::Readiness;
 
 /// Maximum desk pages that a frontend keeps up to date at the same time. The limit per address is the same, because all

@@ -14,12 +14,12 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use domain::account::Email;
 use domain::{Problem, WEEK_MS};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
+use records::{Edit, Kind, Store, Table};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serve::clock;
 use settings::{Setting, SettingsStore, ShopSettings};
 use std::sync::Arc;
-use store::{Edit, Kind, Store, Table};
 
 /// The number of tables, which is part of the stored format. Together they hold about 55,000 addresses.
 const TABLES: u8 = 64;

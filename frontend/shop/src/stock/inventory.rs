@@ -11,7 +11,7 @@ use super::on_order::OnOrder;
 use super::queues::Queues;
 use crate::books::browse::Browse;
 use bytes::Bytes;
-use cluster::Member;
+use config::Member;
 use domain::message::{CoverError, Message};
 use domain::{Isbn, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
 use parking_lot::Mutex;

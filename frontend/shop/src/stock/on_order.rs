@@ -3,10 +3,10 @@
 use super::order_book::OrderBook;
 use crate::common::derived_key;
 use domain::{IdempotencyKey, ItemId, Problem};
+use records::{Edit, Store, Table};
 use settings::SettingsStore;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use store::{Edit, Store, Table};
 
 /// Each shard has room for 1,000 lines.
 const SHARDS: u8 = 8;

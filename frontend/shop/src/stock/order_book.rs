@@ -6,10 +6,10 @@
 use domain::ItemId;
 use domain::calendar::{Date, add_days};
 use order_rules::waiting::share_out;
+use records::{Contents, Edit, Fields, Kind, Record};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
-use store::{Contents, Edit, Fields, Kind, Record};
 use uuid::Uuid;
 
 /// The key of an entry is its title's id, and the key of the form that has ordered it.

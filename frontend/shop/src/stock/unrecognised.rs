@@ -5,7 +5,7 @@
 
 use crate::common::derived_key;
 use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
-use store::{Edit, Fields, Kind, Record, Store, Table};
+use records::{Edit, Fields, Kind, Record, Store, Table};
 
 const WAITING: Kind<WaitingCopies> = Kind::fields("");
 const BY: &str = "by";

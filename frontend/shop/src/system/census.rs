@@ -3,7 +3,7 @@
 //! A process reads env.cfg only once. So a replica that was added to the file since is about to join the shop, and one that was
 //! removed is about to leave. The desk reads the file again and checks the new replicas. `plan/` tells the operator what to do.
 
-use cluster::{Member, Roster, Tier};
+use config::{Member, Roster, Tier};
 use futures::future::join_all;
 use serve::{Caller, Fleet, Seen};
 use std::path::PathBuf;
@@ -72,7 +72,7 @@ impl Census {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use cluster::Secrets;
+    use config::Secrets;
     use serve::State;
     use std::assert_matches;
     use std::fs;

@@ -3,10 +3,10 @@
 //! A dismissal is in the table of the settings, for all frontends. A shop without cart replicas keeps it in a file.
 
 use domain::{Problem, ProblemKind};
+use records::Kind;
 use settings::SettingsStore;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use store::Kind;
 
 const DISMISSAL: Kind<()> = Kind::flag("");
 
@@ -35,6 +35,6 @@ impl Dismissals {
         };
         let file = &folder.join(name);
         let problem = Problem::definite(ProblemKind::Internal, "The notice can't be dismissed.");
-        tokio::fs::write(file, "").await.map_err(|error| problem.because(cluster::path_error(file, &error).to_string()))
+        tokio::fs::write(file, "").await.map_err(|error| problem.because(config::path_error(file, &error).to_string()))
     }
 }

@@ -8,7 +8,7 @@ mod machines;
 pub use machines::MachineText;
 pub use machines::describe as describe_machines;
 
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use serde_json::{Value, json};
 use serve::stand_in::stand_in_for;
 use serve::{Fleet, Seen, State, clock};

@@ -2,7 +2,7 @@
 
 use super::dismissals::Dismissals;
 use crate::common::change_record::ChangeRecord;
-use cluster::Restore;
+use config::Restore;
 use domain::note::Note;
 use domain::order::Order;
 use domain::{DAY_MS, OperatorName, Problem};

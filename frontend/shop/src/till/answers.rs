@@ -4,8 +4,8 @@
 //! earlier can't skip a doubt that has come up since.
 
 use super::facts::{Books, History};
-use super::records::{Mark, Question, StockChange, Ticket};
 use super::same_receipt::Stamp;
+use super::stored::{Mark, Question, StockChange, Ticket};
 use super::{TIME_LIMIT, Till, quantity};
 use crate::buying::checkout::PurchaseError;
 use crate::buying::counter::HandOverError;

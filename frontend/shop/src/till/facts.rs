@@ -1,6 +1,6 @@
 //! Loads what is needed to judge some lines: first what has become of them, and then the books of those that are new.
 
-use super::records::{Marks, day_of};
+use super::stored::{Marks, day_of};
 use super::{CONCURRENCY, Till};
 use crate::books::browse::Book;
 use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};

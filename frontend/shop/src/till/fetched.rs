@@ -5,7 +5,7 @@
 //! before it had fetched everything. So the link also leaves a *trace* of each book on a receipt, which a file's line can find.
 
 use super::link::LinkState;
-use super::records::{Mark, Question};
+use super::stored::{Mark, Question};
 use super::{LineOutcome, Till};
 use book_files::till_file::reversal;
 use domain::calendar::{Date, Zone, add_days};

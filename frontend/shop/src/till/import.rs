@@ -3,8 +3,8 @@
 //! A long file takes several requests. Each says where the next one begins. The file itself is not stored.
 
 use super::facts::{Books, History};
-use super::records::{Batch, Layout, MAX_QUESTIONS, Mark, Question, Ticket, TillState};
 use super::same_receipt::Stamp;
+use super::stored::{Batch, Layout, MAX_QUESTIONS, Mark, Question, Ticket, TillState};
 use super::{CONCURRENT_SALES, PART_LINES, TIME_LIMIT, Till, TillFile};
 use domain::till::TillLine;
 use domain::{ItemId, OperatorName, Problem};

@@ -11,7 +11,7 @@ pub(super) use state::LinkRecords;
 pub use state::{Failure, LinkState, Period, Status};
 
 use super::Till;
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::money::currency_code;
 use domain::{DAY_MS, MINUTE_MS, Problem};
 use fetch::{Fetch, FetchError};

@@ -6,7 +6,7 @@
 
 use super::Till;
 use super::facts::History;
-use super::records::Question;
+use super::stored::Question;
 use book_files::till_file::{line_key, reversal};
 use domain::calendar::Zone;
 use domain::order::Order;

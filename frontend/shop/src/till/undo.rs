@@ -2,7 +2,7 @@
 //!
 //! A line is marked before its sale is taken back, and again afterwards. So the next import can finish an undo that was interrupted.
 
-use super::records::{Batch, LastImport, Mark, Marks, Ticket, TillState, day_of};
+use super::stored::{Batch, LastImport, Mark, Marks, Ticket, TillState, day_of};
 use super::{CONCURRENT_SALES, PART_LINES, TIME_LIMIT, Till};
 use domain::calendar::Date;
 use domain::order::Order;

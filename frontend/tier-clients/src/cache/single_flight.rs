@@ -3,7 +3,7 @@
 //! The request runs as its own task, so it continues if the first caller goes away.
 
 use crate::serving_replica;
-use cluster::ReplicaName;
+use config::ReplicaName;
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, Shared};
 use parking_lot::Mutex;

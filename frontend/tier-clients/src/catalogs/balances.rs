@@ -2,7 +2,7 @@
 
 use super::stocking::to_problem;
 use super::{CatalogAnswer, Catalogs, CatalogsError};
-use cluster::Member;
+use config::Member;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::{Problem, ProblemKind, timeouts};

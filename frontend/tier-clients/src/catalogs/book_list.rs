@@ -1,7 +1,7 @@
 //! The list of books that staff see, and what they do with ticked books: archive them, bring them back, or put them on sale.
 
 use super::{CatalogAnswer, Catalogs, CatalogsError};
-use cluster::Member;
+use config::Member;
 use domain::promotion::SaleLimit;
 use domain::{ItemId, ItemState, Money, Problem, ProblemKind, timeouts};
 use futures::StreamExt as _;

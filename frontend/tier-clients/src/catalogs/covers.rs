@@ -2,7 +2,7 @@
 
 use super::{CatalogAnswer, Catalogs, CatalogsError};
 use bytes::Bytes;
-use cluster::Member;
+use config::Member;
 use domain::{ItemId, ItemState, OperatorName, Problem, timeouts};
 use journal::Hash;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};

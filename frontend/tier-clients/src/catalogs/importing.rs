@@ -3,7 +3,7 @@
 
 use super::{Catalogs, CatalogsError};
 use bytes::{Bytes, BytesMut};
-use cluster::Member;
+use config::Member;
 use domain::{OperatorName, Problem, ProblemKind, timeouts};
 use serde::de::DeserializeOwned;
 use serve::CallError;

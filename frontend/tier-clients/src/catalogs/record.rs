@@ -1,7 +1,7 @@
 //! Reads and extends the record of changes, which the catalogs keep in their journals.
 
 use super::{CatalogAnswer, Catalogs, CatalogsError};
-use cluster::Member;
+use config::Member;
 use domain::change::Change;
 use domain::note::Note;
 use domain::{Cause, ItemId, Problem, timeouts};

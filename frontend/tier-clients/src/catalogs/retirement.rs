@@ -1,7 +1,7 @@
 //! Retires catalogs, like `catalog retire`. Each call asks the catalog that takes over to work for up to two seconds.
 
 use super::{CatalogAnswer, Catalogs};
-use cluster::Member;
+use config::Member;
 use domain::{OperatorName, Problem, ProblemKind};
 use serve::CallError;
 use std::collections::BTreeSet;

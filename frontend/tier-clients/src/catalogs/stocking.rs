@@ -6,7 +6,7 @@
 mod many;
 
 use super::Catalogs;
-use cluster::Member;
+use config::Member;
 use domain::{
     Cause, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind, shortfall, timeouts,
 };

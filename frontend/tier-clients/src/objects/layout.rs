@@ -25,7 +25,7 @@ impl Objects {
     }
 
     /// Like [`layouts`](Self::layouts), with the replica that reported them.
-    async fn latest(&self) -> Result<(Layouts, cluster::Member), Problem> {
+    async fn latest(&self) -> Result<(Layouts, config::Member), Problem> {
         let fleet = self.fleet();
         let members = fleet.members();
         let caller = self.replicas.caller();

@@ -5,7 +5,7 @@
 
 use crate::counter::Counter;
 use crate::failure_log::log_failed_call;
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use crdt::Object;
 use domain::{Problem, ProblemKind, timeouts};
 use futures::future::join_all;

@@ -2,7 +2,7 @@
 
 use super::replicas::{Fanout, KeyReplicas, ReplicaError, Replicas};
 use super::{Copy, ObjectsError};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use quorum::{Found, Read, ReadStep, Write, WriteStep, Written};
 use serve::CallError;

@@ -1,7 +1,7 @@
 //! The encrypted data of customers at the order replicas.
 
 use super::{OrderLookupError, Orders};
-use cluster::Member;
+use config::Member;
 use domain::customer::{CustomerId, SealedCustomer};
 use domain::timeouts;
 use futures::future::join_all;

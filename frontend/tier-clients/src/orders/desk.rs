@@ -4,7 +4,7 @@
 //! entries that the answer lacks, the query is repeated and waits for them. If that fails too, or one is silent, the result is stale.
 
 use super::{OrderLookupError, Orders, READY_TIMEOUT};
-use cluster::Member;
+use config::Member;
 use domain::customer::{Country, SealedCustomer};
 use domain::timeouts;
 use domain::{ItemId, Problem};

@@ -5,7 +5,7 @@
 
 use super::{OrderLookupError, Orders, READY_TIMEOUT};
 use crate::failure_log::log_failed_call;
-use cluster::Member;
+use config::Member;
 use domain::OrderId;
 use domain::order::{ListPosition, Order, OrdersOf, Receipt};
 use domain::timeouts;

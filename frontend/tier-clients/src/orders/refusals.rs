@@ -1,6 +1,6 @@
 //! Order replicas that answer, but can't sell: purchases go to the others first, reads go where they always go.
 
-use cluster::{Member, ReplicaName};
+use config::{Member, ReplicaName};
 use domain::order::Outcome;
 use domain::sale::Refused;
 use parking_lot::Mutex;

@@ -7,7 +7,7 @@
 //! Each call is about many tasks, so that the outbox keeps up with a burst of orders.
 
 use super::Orders;
-use cluster::Member;
+use config::Member;
 use domain::OrderId;
 use domain::order::Order;
 use domain::timeouts;

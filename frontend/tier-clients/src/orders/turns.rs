@@ -1,7 +1,7 @@
 //! Gives each purchase its turn in the round robin over the order replicas.
 
 use crate::round_robin::{RoundRobin, Traffic, Turn};
-use cluster::Member;
+use config::Member;
 use domain::OrderId;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -62,7 +62,7 @@ mod tests {
         let turns = PurchaseTurns::default();
         let order = OrderId(uuid::Uuid::from_u128(1));
         let ready = ["orderA", "orderB"].map(|name| {
-            let name: cluster::ReplicaName = name.parse().expect("a name");
+            let name: config::ReplicaName = name.parse().expect("a name");
             Member {
                 tier: name.tier(),
                 letter: name.letter(),

@@ -1,7 +1,7 @@
 //! The data of customers: encrypted by the frontends, named by orders, and erased on request.
 
 use super::listing::Entries;
-use cluster::Token;
+use config::Token;
 use domain::customer::{CustomerId, SealedCustomer};
 use domain::event::EventKind;
 use domain::order::Order;

@@ -2,7 +2,7 @@
 
 use super::listing::{self, terms};
 use super::{Before, Tables, customers, events, save};
-use cluster::ReplicaName;
+use config::ReplicaName;
 use domain::event::EventKind;
 use journal::{ActorId, Arrived};
 use order_rules::{Batch, Command, Op};

@@ -1,7 +1,7 @@
 //! A real S3 server on loopback, which checks signatures, and single jobs of the off-site copy. For tests and the benchmark.
 
 use backup::KeyPair;
-use cluster::{BucketField, BucketSettings};
+use config::{BucketField, BucketSettings};
 use launch::Ports;
 use offsite::Bucket;
 use offsite::job::{COMMAND, Job, Message, Request, Target};

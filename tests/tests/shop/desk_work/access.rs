@@ -45,7 +45,7 @@ async fn all_links_together_admit_one_administrator() {
     }
     assert_has(&accepts(&visitor, &link, "Ann", "a slip").await.has_status(422).text, &["passwords don’t match"]);
 
-    let frontends = shop.names(cluster::Tier::Frontend);
+    let frontends = shop.names(config::Tier::Frontend);
     let names = ["Ann", "Bo", "Cy", "Di"];
     let browsers: Vec<Customer> = frontends.iter().cycle().take(4).map(|name| shop.customer_at(name)).collect();
     let answers = join_all(

@@ -4,7 +4,7 @@ use crate::error::{ChaosError, While as _};
 use crate::judge::machine::{MachineState, Visit};
 use crate::run::Plan;
 use crate::shop::{Disk, files};
-use cluster::Secrets;
+use config::Secrets;
 use launch::{Program, TemporaryShop};
 use reqwest::Client;
 use serde_json::{Value, json};

@@ -2,7 +2,7 @@
 
 use chaos::fault::{Link, LinkFault, Replica};
 use chaos::proxy::Proxies;
-use cluster::Tier;
+use config::Tier;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

@@ -53,7 +53,7 @@ fn stem(scenario: &str) -> String {
 }
 
 fn replace(path: &Path, content: &[u8]) -> io::Result<()> {
-    cluster::replace_file(path, content, 0o666).map_err(|error| with_path(path, &error))
+    config::replace_file(path, content, 0o666).map_err(|error| with_path(path, &error))
 }
 
 /// Adds the path to an error.

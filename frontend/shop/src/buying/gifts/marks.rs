@@ -9,9 +9,9 @@ use crate::common::claim::{self, ATTEMPT, Attempt, ClaimStep};
 use domain::Buyer;
 use lists::ListError;
 use lists::edit::Item;
+use records::{Contents, Edit, ObjectsError, Store, StoreError, Table};
 use serve::clock;
 use std::time::Duration;
-use store::{Contents, Edit, ObjectsError, Store, StoreError, Table};
 use uuid::Uuid;
 
 /// Maximum reads of the marks while other givers claim the same copy.

@@ -10,8 +10,8 @@ use super::spelling::comparison_form;
 use super::{AccountError, LOOK_PAUSE};
 use crate::common::claim;
 use domain::account::Email;
+use records::{Contents, ObjectsError, Store, StoreError, Table};
 use serve::clock;
-use store::{Contents, ObjectsError, Store, StoreError, Table};
 use uuid::Uuid;
 use wire::cart::Key;
 

@@ -9,9 +9,9 @@ use crate::Shop;
 use crate::common::claim::{self, ATTEMPT, Attempt, ClaimStep};
 use domain::account::Password;
 use domain::{DAY_MS, OperatorName, Problem};
+use records::{Edit, ObjectsError, Table};
 use serve::clock;
 use std::time::{Duration, Instant};
-use store::{Edit, ObjectsError, Table};
 use uuid::Uuid;
 
 /// The page that a link opens.

@@ -8,7 +8,7 @@ use super::sign_outs;
 use crate::common::claim::{self, Attempt};
 use crate::old_formats::AnyPassword;
 use domain::account::Email;
-use store::{Contents, Edit, Fields, Kind};
+use records::{Contents, Edit, Fields, Kind};
 use uuid::Uuid;
 
 pub(super) const RECORD: Kind<Record> = Kind::fields("");
@@ -30,7 +30,7 @@ pub(super) struct Record {
     pub(super) sure: bool,
 }
 
-impl store::Record for Record {
+impl records::Record for Record {
     fn from_fields(key: &str, fields: &Fields) -> Option<Self> {
         let Attempt { id, created_ms, sure } = Attempt::from_fields(key, fields)?;
         let password = fields.get(PASSWORD).map(|hash| AnyPassword::from_account(hash, fields).into());

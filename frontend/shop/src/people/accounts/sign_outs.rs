@@ -2,8 +2,8 @@
 //!
 //! Each is a key `<account>/out/<start>/<digest>` in the account's table, until the session would have expired.
 
+use records::{Contents, Edit, Kind};
 use session::{MAX_SIGNED_IN_S, Member};
-use store::{Contents, Edit, Kind};
 use uuid::Uuid;
 
 const SIGN_OUT: Kind<()> = Kind::flag("");

@@ -7,8 +7,8 @@ use crate::Shop;
 use domain::account::Password;
 use domain::note::Note;
 use domain::{OperatorName, Problem};
+use records::{Contents, Edit, Kind, StoreError};
 use serde::{Deserialize, Serialize};
-use store::{Contents, Edit, Kind, StoreError};
 use uuid::Uuid;
 
 /// One field, so that concurrent changes do not mix.

@@ -9,9 +9,9 @@ use super::staff::{is_former_administrator, is_same_name};
 use crate::Shop;
 use domain::note::Note;
 use domain::{OperatorName, Problem};
+use records::{Contents, Edit, Kind};
 use serde::{Deserialize, Serialize};
 use serve::clock;
-use store::{Contents, Edit, Kind};
 use uuid::Uuid;
 
 /// The start of every secret. It tells an API token from the operator's token.

@@ -4,7 +4,7 @@
 //! also at a replica that was away, and no purchase waits for it.
 
 use super::Customers;
-use cluster::Member;
+use config::Member;
 use domain::customer::{Customer, PersonalText, SealedCustomer};
 use order_rules::search::CustomerTerms;
 use std::sync::Arc;

@@ -7,7 +7,7 @@
 use super::OperatorSession;
 use super::gate::SESSION_S;
 use crate::system::census::Census;
-use cluster::{Member, ReplicaName, Tier};
+use config::{Member, ReplicaName, Tier};
 use futures::future::join_all;
 use serde::{Deserialize, Serialize};
 use serve::{Caller, clock};

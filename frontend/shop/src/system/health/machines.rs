@@ -1,6 +1,6 @@
 //! The machines of the shop, as text: which replicas share one, and what stops if it fails.
 
-use cluster::{Host, Member, Tier, machines};
+use config::{Host, Member, Tier, machines};
 use text::Texts;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub fn describe(texts: Texts, members: &[Member], name: impl Fn(usize, &Host) ->
     if machines.len() < 2 || members.iter().all(Member::is_here) {
         return Vec::new();
     }
-    let text = |(index, machine): (usize, &cluster::Machine<'_>)| {
+    let text = |(index, machine): (usize, &config::Machine<'_>)| {
         let risk = match machine.stops.as_slice() {
             [] => texts.status().failure_stops_nothing(),
             [Tier::Cart] => texts.status().failure_stops_carts(),
@@ -38,13 +38,13 @@ pub fn describe(texts: Texts, members: &[Member], name: impl Fn(usize, &Host) ->
 #[cfg(test)]
 mod tests {
     use super::describe;
-    use cluster::Member;
+    use config::Member;
     use text::ENGLISH;
 
     #[test]
     fn a_machine_with_all_order_replicas_is_a_risk() {
         let member = |(name, last): (&str, u8)| {
-            let name: cluster::ReplicaName = name.parse().expect("a name");
+            let name: config::ReplicaName = name.parse().expect("a name");
             Member {
                 tier: name.tier(),
                 letter: name.letter(),

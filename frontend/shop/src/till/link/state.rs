@@ -2,8 +2,8 @@
 
 use domain::till::TillLine;
 use domain::{DAY_MS, HOUR_MS, MINUTE_MS, Problem};
+use records::{Contents, Kind, Store, Table};
 use serde::{Deserialize, Serialize};
-use store::{Contents, Kind, Store, Table};
 use text::Texts;
 
 /// Time between two fetches, and the longest pause after failures.

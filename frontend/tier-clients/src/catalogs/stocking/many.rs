@@ -1,7 +1,7 @@
 //! Reads and counts the shelves of many books, with one request for each home.
 
 use super::{Catalogs, to_problem};
-use cluster::Member;
+use config::Member;
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName, Problem, timeouts};
 use serde::Serialize;
 use serde::de::DeserializeOwned;

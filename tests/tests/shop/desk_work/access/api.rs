@@ -41,7 +41,7 @@ async fn a_till_books_each_receipt_and_delivery_once_until_its_token_is_revoked(
     shop.customer().wait_for_copies(2, 20).await;
     service.shows("/desk/changes", "Till (API)").await;
 
-    let other_frontend = shop.names(cluster::Tier::Frontend)[1];
+    let other_frontend = shop.names(config::Tier::Frontend)[1];
     let answers_there = async |status: u16| {
         wait_until(AGREEMENT, "the other frontend follows", async || {
             let request = shop.request(Method::GET, other_frontend, "/api/v1/desk/orders");

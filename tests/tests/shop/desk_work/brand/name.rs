@@ -1,6 +1,6 @@
 //! A shop with a name does not call itself Bookend.
 
-use cluster::Tier;
+use config::Tier;
 use std::collections::BTreeSet;
 use tests::endpoints::{Guard, endpoints, example_path};
 use tests::service::{Service, orders};

@@ -1,7 +1,7 @@
 //! Tests valid membership settings and all mistakes in them.
 
 use super::{SMALLEST, mistakes_after_smallest};
-use cluster::{Ensemble, MembershipSetting, Roster};
+use config::{Ensemble, MembershipSetting, Roster};
 
 /// Parses the smallest shop with these additional lines, which start at line 7.
 fn read(lines: &str) -> Roster {

@@ -3,7 +3,7 @@
 //! A frontend reads the file again every few seconds, so that the settings of backups and alarms apply without a restart. A file
 //! with mistakes changes nothing.
 
-use cluster::{ClusterId, Member, Paths, ReplicaName, Roster};
+use config::{ClusterId, Member, Paths, ReplicaName, Roster};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;

@@ -6,7 +6,7 @@ use std::error::Error as _;
 use std::net::{IpAddr, Ipv6Addr, UdpSocket};
 use std::path::Path;
 
-use cluster::{Roster, Tier};
+use config::{Roster, Tier};
 
 /// The smallest shop: six lines, with one replica of each required tier.
 const SMALLEST: &str = "\

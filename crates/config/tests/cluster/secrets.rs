@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::Barrier;
 use std::thread;
 
-use cluster::{ClusterId, Replaceable, Secrets, SecretsError};
+use config::{ClusterId, Replaceable, Secrets, SecretsError};
 
 const FILES: [&str; 5] = ["cluster.id", "cluster.token", "names.token", "operator.token", "signing.token"];
 
@@ -115,7 +115,7 @@ fn a_file_with_invalid_content_is_refused_and_not_changed() {
 fn each_secret_is_replaced_alone_and_the_names_of_stored_data_stay() {
     let dir = tempfile::tempdir().expect("a directory");
     // The id of a shop that has begun with `cluster.token` only.
-    cluster::write_secret(dir.path(), "cluster.id", &"a".repeat(32)).expect("written");
+    config::write_secret(dir.path(), "cluster.id", &"a".repeat(32)).expect("written");
     let shown = || {
         let Secrets { token, operator, signing, names, .. } = Secrets::open(dir.path()).expect("read");
         [token, operator, signing, names].map(|token| token.expose().to_owned())

@@ -13,11 +13,11 @@ use domain::till::TillLine;
 use domain::{IdempotencyKey, ItemId, NotValid, OrderNumber, Problem};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use order_rules::till::Clarifications;
+use records::{Contents, Edit, Kind, Store, Table};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
-use store::{Contents, Edit, Kind, Store, Table};
 
 /// Maximum open questions. They have to fit into one table.
 pub const MAX_QUESTIONS: usize = 500;
