@@ -1,7 +1,7 @@
 //! Audits of a whole shop: all replicas agree, no unit is lost or sold twice, and no order disappears.
 
 use crate::{Bought, Cluster, wait_until};
-use ::cluster::Tier;
+use config::Tier;
 use public_api::classic::{Item, Items};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -9,7 +9,7 @@ pub use in_process::Tiers;
 use crate::builder::Database;
 use crate::process::{Process, tail};
 use crate::{Answer, Builder, Customer, Operator, TemporaryShop, bookend, online, wait_until};
-use ::cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
+use config::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use in_process::CommandThread;
 use parking_lot::Mutex;
 use reqwest::{Client, Method, RequestBuilder};

@@ -3,7 +3,7 @@
 
 use crate::shopping::fills_in;
 use crate::{SAVED, Way, goes_to_the_desk, makes_list, puts, puts_in_cart, shop_with};
-use ::cluster::Tier;
+use config::Tier;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Accessibility of the pages that report errors.
 
 use crate::{OFFLINE, SAVED, makes_list, puts, shop_with, wait_for_service_worker};
-use ::cluster::Tier;
+use config::Tier;
 use futures::future::join_all;
 use reqwest::Method;
 use std::time::Duration;

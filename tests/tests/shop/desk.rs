@@ -1,6 +1,6 @@
 //! The desk while replicas fail: its forms, its picture of the shop, and its sessions.
 
-use ::cluster::Tier;
+use config::Tier;
 use domain::ItemId;
 use placement::home::home;
 use reqwest::Method;
