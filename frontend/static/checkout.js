@@ -1,7 +1,7 @@
 // @ts-check
 // Lets the checkout follow the customer's choices: sends the form with `update`, and takes the parts that depend on the choices
 // from the page that comes back. The script computes nothing. If it fails, the shop shows a changed total before it takes the
-// order, as it does without the script.
+// order, as it does without the script. It also has the shop save each other change in the customer's draft.
 
 const UPDATE_TIMEOUT_MS = 10_000;
 /** The fields that can change the total, the fields of an address or the ways to pay. */
@@ -13,9 +13,11 @@ const news = /** @type {HTMLElement} */ (document.getElementById('news'));
 
 /** The latest request. The response to an earlier one would undo a choice. */
 let latest = new AbortController();
+let saving = new AbortController();
 
 async function update() {
   latest.abort();
+  saving.abort();
   const request = new AbortController();
   latest = request;
   summary.ariaBusy = 'true';
@@ -30,6 +32,16 @@ async function update() {
   }
   if (total !== news.dataset.total || news.className === 'warning') announce(total, 'hidden');
   news.dataset.total = total;
+}
+
+/** Saves the draft. The request outlives the page, because a click on a link is what ends the typing in the last field. */
+function save() {
+  saving.abort();
+  saving = new AbortController();
+  const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
+  body.set('exit', 'save');
+  // The next change saves everything again, so a failure needs no message.
+  fetch(form.action, { method: 'POST', body, signal: saving.signal, keepalive: true }).catch(() => {});
 }
 
 /** Returns the checkout for the form as it is now; `null` if the shop refuses. @param {AbortSignal} cancelled */
@@ -75,17 +87,19 @@ function announce(text, style) {
 
 form.addEventListener('change', ({ target }) => {
   if (/** @type {Element} */ (target).matches(CHOICES)) update();
+  else save();
 });
 
-// Enter presses a form's first button, which would be the one that applies a code or a gift card.
+// Enter presses a form's first button, which orders.
 form.addEventListener('keydown', (event) => {
-  const field = event.target;
-  if (event.key !== 'Enter' || !(field instanceof HTMLInputElement) || field.name === 'entry' || !form.querySelector('.code')) return;
+  if (event.key !== 'Enter' || /** @type {Element} */ (event.target).id !== 'code') return;
   event.preventDefault();
-  form.requestSubmit(document.getElementById('order'));
+  form.requestSubmit(document.getElementById('apply'));
 });
 
 form.addEventListener('submit', () => {
+  // A late response would bring back the draft of an order that is placed.
+  saving.abort();
   latest.abort();
   // A page with an error is the response to a form. Back from the payment page must load the checkout, not send that form again.
   history.replaceState(null, '', form.action);

@@ -9,3 +9,8 @@ pub const MINUTE_MS: u64 = MINUTE_S * SECOND_MS;
 pub const HOUR_MS: u64 = HOUR_S * SECOND_MS;
 pub const DAY_MS: u64 = DAY_S * SECOND_MS;
 pub const WEEK_MS: u64 = 7 * DAY_MS;
+
+/// A point in time, in milliseconds since 1970 began in UTC.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
+#[serde(transparent)]
+pub struct UnixMs(pub u64);

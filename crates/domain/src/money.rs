@@ -1,9 +1,11 @@
 //! Money: whole minor units, never a float, with the JSON form of the classic API.
 
 mod plausible;
+mod total;
 mod typed;
 
 pub use plausible::AmountKind;
+pub use total::Total;
 pub use typed::GROUPS;
 
 use crate::NotValid;

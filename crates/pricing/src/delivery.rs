@@ -6,7 +6,7 @@ use domain::billing::{DeliveryDays, SoldRate, Tariff};
 use domain::customer::{Country, Customer};
 use domain::sale::QuoteLine;
 use domain::tax::TaxClass;
-use domain::{Problem, ProblemKind};
+use domain::{Problem, ProblemKind, Total};
 use std::fmt;
 
 /// Where a parcel goes.
@@ -146,9 +146,24 @@ impl DeliveryRates {
         fitting.min_by_key(|rate| !rate.postal_codes.is_empty())
     }
 
-    /// Whether the contents of a parcel can rule a rate out.
-    pub fn depend_on_contents(&self) -> bool {
-        self.0.iter().any(|rate| rate.is_only_for_books)
+    /// The rate that a page proposes for goods at this price: the first one that applies, unless a local one is cheaper.
+    fn proposed(&self, destination: &Destination, contents: Contents, goods: Total) -> Option<&DeliveryRate> {
+        let offered = self.to(destination.country).filter(|rate| rate.limit(destination, contents).is_none());
+        let candidates = offered.enumerate().filter(|(position, rate)| *position == 0 || !rate.postal_codes.is_empty());
+        candidates.map(|(_, rate)| rate).min_by_key(|rate| rate.tariff.price_for(goods.cents()))
+    }
+
+    /// Returns the shipment at the rate with this name if that applies, and otherwise at the [proposed](Self::proposed) one.
+    pub fn choose_or_propose(
+        &self,
+        destination: &Destination,
+        contents: Contents,
+        name: Option<&str>,
+        goods: Total,
+    ) -> Result<Shipment, NoDelivery> {
+        let choose = |name| self.choose(destination.clone(), contents, name);
+        let proposed = || choose(self.proposed(destination, contents, goods).map(|rate| rate.name.as_str()));
+        name.and_then(|name| choose(Some(name)).ok()).map_or_else(proposed, Ok)
     }
 
     /// Returns the shipment at the rate with this name, or at the first one that applies.

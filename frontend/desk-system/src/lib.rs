@@ -106,7 +106,7 @@ impl System {
                 repairs: work.get(name).map_or(0, |work| work.repairs),
             }
         };
-        let counters = &self.shop.buying.checkout.purchases;
+        let counters = &self.shop.buying.purchases.counters;
         let purchases = Purchases { sold: counters.sold.read().total, failed: counters.failed.read().total };
         events.observe(clock::steady_ms(), &view.iter().map(sighting).collect::<Vec<_>>(), purchases);
         events

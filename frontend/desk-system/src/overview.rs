@@ -99,7 +99,7 @@ impl Overview {
             lacks_quorum: !system.shares_database && absent_carts > size.holders.saturating_sub(size.needed),
             replicas: map.conditions(),
             misses_copies: catalogs.view().iter().any(reports_outage),
-            recent_failures: system.shop.buying.checkout.purchases.failed.read().recent,
+            recent_failures: system.shop.buying.purchases.counters.failed.read().recent,
         };
         // The faults of a demo are those that its viewer has caused, and their banner would move the buttons.
         let faults = if system.demo.is_some() { Vec::new() } else { operations.alarms.overview(texts).faults };

@@ -194,6 +194,8 @@ impl Session {
 pub struct Signer {
     sessions: Seal,
     lists: Seal,
+    /// Encrypts the drafts of orders.
+    pub drafts: Seal,
 }
 
 impl Signer {
@@ -203,7 +205,8 @@ impl Signer {
             Purpose { cookies: "bookend frontend session cookie v1", forms: "bookend frontend form token v1" };
         const LISTS: Purpose =
             Purpose { cookies: "bookend frontend lists cookie v1", forms: "bookend frontend lists form v1" };
-        Self { sessions: Seal::new(PURPOSE, token), lists: Seal::new(LISTS, token) }
+        const DRAFTS: Purpose = Purpose { cookies: "bookend frontend draft cookie v1", ..PURPOSE };
+        Self { sessions: Seal::new(PURPOSE, token), lists: Seal::new(LISTS, token), drafts: Seal::new(DRAFTS, token) }
     }
 
     /// Reads the session from a browser's cookie; `None` if the signature is not valid.

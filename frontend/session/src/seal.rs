@@ -43,6 +43,18 @@ impl Seal {
         jar.get(cookie.name()).cloned().unwrap_or(cookie)
     }
 
+    /// Returns the cookie with its value encrypted.
+    pub fn encrypt(&self, cookie: Cookie<'static>) -> Cookie<'static> {
+        let (name, mut jar) = (cookie.name().to_owned(), CookieJar::new());
+        jar.private_mut(&self.cookies).add(cookie);
+        jar.get(&name).expect("it was just added").clone()
+    }
+
+    /// Returns the value of an encrypted cookie; `None` if it was changed.
+    pub fn decrypt(&self, cookie: Cookie<'static>) -> Option<String> {
+        Some(CookieJar::new().private(&self.cookies).decrypt(cookie)?.value().to_owned())
+    }
+
     /// Returns the token that the forms of this session's pages must send back.
     pub fn form_token(&self, session: Uuid) -> String {
         self.form(session).to_hex().to_string()

@@ -87,7 +87,7 @@ impl ShopSettings {
     }
 
     /// Whether only orders that staff enter can be paid in this way.
-    pub(super) fn is_for_staff(&self, method: Payment) -> bool {
+    fn is_for_staff(&self, method: Payment) -> bool {
         payment_method::is_on_credit(method) && self.text(Setting::InvoiceFor) != EVERYONE
     }
 
@@ -121,7 +121,7 @@ impl ShopSettings {
         }
     }
 
-    /// Reads the checkout's field `payment`; `None` leaves the choice to [`recipient`](Self::recipient).
+    /// Reads the checkout's field `payment`; `None` leaves the choice to the shop.
     ///
     /// Without JavaScript, the form still has the preselected way to pay for a collection when the customer asks for a delivery.
     /// Until the owner chooses, that counts as no choice.
@@ -133,13 +133,19 @@ impl ShopSettings {
         (!is_left_over).then_some(choice)
     }
 
-    /// Returns how a customer pays who made this choice. The error is the choice, if the shop does not accept it.
-    pub(super) fn decide_payment(&self, choice: Option<Payment>, handover: Handover) -> Result<Payment, Payment> {
-        let methods = self.payment_methods(handover);
-        // A program that names no method may not know that a person has to pay within the hour.
-        let default = methods.iter().find(|method| !method.is_online()).unwrap_or(&methods[0]);
-        let Some(choice) = choice else { return Ok(*default) };
-        if methods.contains(&choice) { Ok(choice) } else { Err(choice) }
+    /// The ways to pay an order that staff enter, of which there is at least one. Online payment comes last, because it needs an
+    /// email with a link. A shop that takes only online payments also gets the default ways.
+    pub fn phone_payment_methods(&self, handover: Handover) -> Vec<Payment> {
+        let (online, mut methods): (Vec<Payment>, Vec<Payment>) =
+            self.payment_methods(handover).into_iter().partition(|method| method.is_online());
+        if methods.is_empty() {
+            methods = methods_in("", handover);
+            methods.retain(|method| !method.is_online());
+        }
+        methods.extend(payment_method::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
+        methods.dedup();
+        methods.extend(online.into_iter().filter(|_| self.sender().is_some()));
+        methods
     }
 
     /// The ways to pay that a customer can choose. If books have to come first, the shop may insist on a payment at once.
@@ -162,7 +168,7 @@ impl ShopSettings {
     }
 
     /// The deadline of an order that is placed now, in Unix milliseconds; `None` unless it is paid in advance.
-    pub(super) fn pay_by_ms(&self, method: Payment) -> Option<u64> {
+    pub fn pay_by_ms(&self, method: Payment) -> Option<u64> {
         if method.is_online() {
             // Providers count whole seconds.
             return Some((serve::clock::trusted_ms() + PAYMENT_WINDOW_MS).next_multiple_of(1000));
@@ -234,8 +240,10 @@ mod tests {
 
     /// Returns the decision about a request of the API, and about a form.
     fn decide(settings: &ShopSettings, handover: Handover, value: &str) -> [Option<&'static str>; 2] {
+        let methods = settings.payment_methods(handover);
         [payment_method::from_form_value(value), settings.payment_from_form(handover, value)]
-            .map(|choice| settings.decide_payment(choice, handover).ok().map(payment_method::form_value))
+            .map(|choice| choice.unwrap_or(payment_method::default_of(&methods)))
+            .map(|method| methods.contains(&method).then(|| payment_method::form_value(method)))
     }
 
     #[test]

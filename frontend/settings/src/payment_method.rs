@@ -119,6 +119,11 @@ pub const fn instructions(payment: Payment, handover: Handover, texts: Texts) ->
     }
 }
 
+/// Returns the way to pay of a customer who has chosen none of these. Nobody has to pay online without having seen that choice.
+pub fn default_of(methods: &[Payment]) -> Payment {
+    methods.iter().find(|method| !method.is_online()).or(methods.first()).copied().unwrap_or(Payment::InAdvance)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

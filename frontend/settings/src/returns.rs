@@ -7,7 +7,7 @@ use order_rules::withdrawals::ReturnPolicy;
 use pricing::is_in_eu;
 use text::Texts;
 
-pub(crate) const STATUTORY_DAYS: u16 = 14;
+pub const STATUTORY_DAYS: u16 = 14;
 /// The countries outside the EU whose laws give the same right.
 const LIKE_THE_EU: [&str; 4] = ["GB", "IS", "LI", "NO"];
 

@@ -1,15 +1,19 @@
-//! The ways to an order: carts, lists, the checkout and the counter.
+//! The ways to an order: carts, lists, the checkout and the counter. All of them end in [`purchases`].
 
 pub mod cart;
 pub mod checkout;
 pub mod codes;
 pub mod counter;
 pub mod gifts;
+pub mod purchases;
+
+use std::sync::Arc;
 
 pub struct BuyingServices {
-    pub carts: cart::Carts,
-    pub checkout: std::sync::Arc<checkout::Checkout>,
-    pub codes: codes::Codes,
+    pub purchases: Arc<purchases::Purchases>,
+    pub checkout: checkout::Checkout,
+    pub carts: Arc<cart::Carts>,
+    pub codes: Arc<codes::Codes>,
     pub counter: counter::Counter,
     pub lists: lists::Lists,
     /// Marks on gift lists for books that were bought elsewhere.

@@ -15,8 +15,8 @@ use crate::common::guesses::Guesses;
 use crate::common::internal_setting::save_internal_setting;
 use crate::system::restore_notice::RestoreNotice;
 use domain::balance::{Balance, BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
+use domain::draw::MAX_CARDS;
 use domain::gift_card::{CardCode, CodeEnding};
-use domain::waiting::AwaitedLine;
 use domain::{Problem, ProblemKind};
 use serve::clock;
 use session::rate_limiter::{Address, RateLimited};
@@ -35,6 +35,8 @@ pub enum CardError {
     TooManyGuesses(#[from] RateLimited),
     #[error("Gift cards can't be used at the moment")]
     Unavailable,
+    #[error("An order takes at most {MAX_CARDS} gift cards")]
+    TooMany,
 }
 
 impl From<CardError> for Problem {
@@ -43,7 +45,7 @@ impl From<CardError> for Problem {
         match error {
             CardError::TooManyGuesses(limited) => limited.into(),
             CardError::Unavailable => Self::definite(ProblemKind::BalancesUnavailable, detail),
-            CardError::Refused(_) => Self::definite(ProblemKind::GiftCardRefused, detail).at("gift_cards"),
+            CardError::Refused(_) | CardError::TooMany => Self::definite(ProblemKind::GiftCardRefused, detail).at("gift_cards"),
         }
     }
 }
@@ -56,19 +58,6 @@ pub struct FoundCard {
     pub balance: Balance,
     /// Whether cards can be spent now.
     pub is_available: bool,
-}
-
-impl FoundCard {
-    /// Returns what the card can pay at a checkout.
-    pub fn offer(self, awaited: &[AwaitedLine]) -> Result<settings::CardOffer, CardError> {
-        // A card pays at once, but nothing may be charged for a line that is unconfirmed.
-        let is_usable = self.is_available && awaited.iter().all(|line| !line.expectation.is_unconfirmed());
-        match self.balance.spendable_cents(clock::now_ms())? {
-            0 => Err(BalanceRefusal::Short(0).into()),
-            _ if !is_usable => Err(CardError::Unavailable),
-            cents => Ok(settings::CardOffer { balance: self.id, ending: self.ending, cents }),
-        }
-    }
 }
 
 pub struct GiftCards {

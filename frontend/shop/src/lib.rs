@@ -40,7 +40,7 @@ pub struct Shop {
     pub system: system::SystemServices,
     /// The settings that staff change at the desk.
     pub settings: Arc<settings::SettingsStore>,
-    pub pages: own_pages::PageStore,
+    pub pages: Arc<own_pages::PageStore>,
     /// The record of changes to prices, stock and settings.
     pub changes: common::change_record::ChangeRecord,
     /// The currency sign after prices: `€`.

@@ -9,6 +9,7 @@ use crate::books::sourcing::Sourcing;
 use crate::buying::BuyingServices;
 use crate::buying::cart::Carts;
 use crate::buying::checkout::Checkout;
+use crate::buying::purchases::Purchases;
 use crate::buying::codes::Codes;
 use crate::buying::counter::Counter;
 use crate::buying::gifts::Marks;
@@ -138,7 +139,6 @@ impl Shop {
         let frozen = FrozenNotices { clients: clients.clone(), dismissals };
         let gift_cards = Arc::new(GiftCards::new(catalogs, &settings, &currency, restore.clone(), secret));
         let balances = Arc::new(OrderBalances::new(orders, &queues, &gift_cards));
-        let checkout = Arc::new(Checkout::new(&reader, &queues, &balances, &currency, &visitor_limits, secrets));
         let order_service = Arc::new(OrderService {
             restore: restore.clone(),
             orders: Arc::clone(orders),
@@ -161,9 +161,14 @@ impl Shop {
             reader: Arc::clone(&reader),
         });
         let purchasing = Purchasing::new(on_order.clone(), Arc::clone(&reader), sourcing.clone(), inventory.clone());
+        let pages = Arc::new(PageStore::new(store, Arc::clone(catalogs), Arc::clone(&settings), secret));
+        let purchases = Arc::new(Purchases::new(&order_service, secrets));
+        let carts = Arc::new(Carts::new(browse.clone(), objects, Arc::clone(&purchases), sourcing.clone()));
+        let codes = Arc::new(Codes::new(store, &settings, &currency, &gift_cards, &pages));
+        let checkout = Checkout::new(&purchases, &carts, &codes, &order_service, sourcing.clone());
         let counter = Counter {
             on_order: on_order.clone(),
-            checkout: Arc::clone(&checkout),
+            purchases: Arc::clone(&purchases),
             orders: Arc::clone(&order_service),
             inventory: inventory.clone(),
             catalogs: Arc::clone(catalogs),
@@ -180,9 +185,10 @@ impl Shop {
             till,
             upload_answers: UploadAnswers::new(store),
             buying: BuyingServices {
-                carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
-                checkout,
-                codes: Codes::new(store, &settings, &currency, &gift_cards),
+purchases,
+checkout,
+carts,
+codes,
                 counter,
                 lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
                 marks: Marks::new(store, secret),
@@ -197,7 +203,7 @@ impl Shop {
             people: people_services(store, &settings, secrets, readiness, sign_outs),
             books: book_services(store, clients, secrets, readiness, browse, sourcing, config.library_api_url.as_ref()),
             system: SystemServices { health, census, served_by: ServedBy::new(config.name.as_str()), frozen, restore },
-            pages: PageStore::new(store, Arc::clone(catalogs), Arc::clone(&settings), secret),
+            pages,
             settings,
             changes,
             currency,

@@ -83,13 +83,13 @@ impl Till {
     }
 
     fn order_id(&self, ticket: &Ticket) -> OrderId {
-        OrderId::from_key(self.counter.checkout.namespace(), &Buyer::till(), &ticket.idempotency_key())
+        self.counter.purchases.order_id(&Buyer::till(), &ticket.idempotency_key())
     }
 
     /// The id of the second order of a line, for the copy that has cost more than the others.
     fn rest_id(&self, ticket: &Ticket) -> OrderId {
         let key = derived_key(&ticket.idempotency_key(), "rest");
-        OrderId::from_key(self.counter.checkout.namespace(), &Buyer::till(), &key)
+        self.counter.purchases.order_id(&Buyer::till(), &key)
     }
 
     /// Returns the sales that these tickets have made.
@@ -131,8 +131,7 @@ impl Till {
             sold_ms: Some(line.at_ms),
             ..Purchase::new(id, Buyer::till(), Basket::single(book.id, quantity))
         };
-        let bought = self.counter.checkout.buy_with_id(purchase, None, None, &mut Seen::default()).await?;
-        let mut order = bought.receipt.order;
+        let mut order = self.counter.purchases.buy(purchase, None, &mut Seen::default()).await?.order;
         if !line.receipt.is_empty() && order.till_receipt().is_none() {
             let receipt = EventKind::RungUp(line.receipt.chars().take(MAX_RECEIPT_CHARS).collect());
             match self.counter.orders.orders.add_event(&order, receipt, by.clone()).await {

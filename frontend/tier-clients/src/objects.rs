@@ -256,7 +256,7 @@ impl Objects {
     ) {
         let objects = Self { fanout: Fanout::Later, ..self.clone() };
         let mut change = Box::pin(carried(async move {
-            if let Err(error) = objects.change_again(&key, earlier, edit).await {
+            if let Err(error) = objects.change_again(&key, earlier.object, earlier.read_at, edit).await {
                 tracing::warn!(kind = key.kind(), %error, "a background change was not stored");
             }
         }));
@@ -266,14 +266,15 @@ impl Objects {
         }
     }
 
-    async fn change_again<E: From<ObjectsError>>(
+    /// Like [`Self::edit`], but reads the object if this frontend has changed it since the caller's read.
+    pub async fn change_again<E: From<ObjectsError>>(
         &self,
         key: &Key,
-        earlier: Changed,
+        mut object: Object,
+        read_at: Instant,
         edit: impl FnOnce(&mut Object, Author) -> Result<(), E>,
     ) -> Result<Changed, E> {
         let change = async {
-            let Changed { mut object, read_at, .. } = earlier;
             // A state without the last edit of this frontend would need another actor, and an object has room for few.
             if !self.actors.has_last_edit(key, &object) {
                 object = self.read(key).await?.unwrap_or(object);

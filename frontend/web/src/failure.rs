@@ -4,6 +4,7 @@ use crate::page::{Frame, page, status_of};
 use crate::paths::{PATHS, is_under};
 use crate::visitor;
 use actix_web::body::{BoxBody, MessageBody};
+use actix_web::cookie::Cookie;
 use actix_web::dev::{ServiceRequest, ServiceResponse};
 use actix_web::http::StatusCode;
 use actix_web::http::header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HeaderValue, RETRY_AFTER, VARY};
@@ -14,7 +15,7 @@ use askama::Template;
 use domain::{Problem, ProblemKind};
 use serve::{reply, request_id};
 use shop::Shop;
-use shop::buying::checkout::PurchaseError;
+use shop::buying::purchases::PurchaseError;
 use std::num::NonZeroU16;
 use text::{Link, Texts, TitledText};
 
@@ -29,6 +30,7 @@ pub struct PageRefusal {
     retry: Option<Box<Retry>>,
     reload: Option<&'static str>,
     way_back: Option<WayBack>,
+    cookie: Option<Box<Cookie<'static>>>,
 }
 
 /// A link to the page from which the visitor came.
@@ -68,7 +70,7 @@ pub enum RetrySafety {
 
 impl From<Problem> for PageRefusal {
     fn from(problem: Problem) -> Self {
-        Self { problem: Box::new(problem), retry: None, reload: None, way_back: None }
+        Self { problem: Box::new(problem), retry: None, reload: None, way_back: None, cookie: None }
     }
 }
 
@@ -91,6 +93,12 @@ impl PageRefusal {
     #[must_use]
     pub fn with_retry(mut self, retry: Retry) -> Self {
         self.retry = Some(Box::new(retry));
+        self
+    }
+
+    #[must_use]
+    pub fn with_cookie(mut self, cookie: Cookie<'static>) -> Self {
+        self.cookie = Some(Box::new(cookie));
         self
     }
 
@@ -169,12 +177,12 @@ impl PageRefusal {
         )
     }
 
-    /// Adds to the page when to try again, and what the access log states.
+    /// Adds to the page its cookie, when to try again, and what the access log states.
     fn explain(&self, mut page: HttpResponse) -> HttpResponse {
         if matches!(self.problem.status, 429 | 503 | 507) {
             page.headers_mut().insert(RETRY_AFTER, self.problem.after_s.map_or(1, NonZeroU16::get).into());
         }
-        reply::explain(page, &self.problem)
+        reply::explain(self.cookie.as_deref().into_iter().fold(page, visitor::with_cookie), &self.problem)
     }
 
     /// Whether the error is that nothing can be bought now.

@@ -53,6 +53,12 @@ pub struct SoldRate {
     pub alternatives: Vec<Tariff>,
 }
 
+impl SoldRate {
+    pub fn is_named(&self, name: &str) -> bool {
+        self.name.to_lowercase() == name.trim().to_lowercase()
+    }
+}
+
 impl Order {
     pub fn sold_rate(&self) -> Option<&SoldRate> {
         self.terms.as_ref()?.rate.as_deref()

@@ -203,7 +203,7 @@ fn recent_sum(served: &BTreeMap<String, Count>) -> u64 {
 impl Frontend {
     fn new(texts: Texts, system: &System, others: &[Seen], events: &[Event]) -> Self {
         let words = texts.desk_overview();
-        let (clients, purchases) = (&system.clients, &system.shop.buying.checkout.purchases);
+        let (clients, purchases) = (&system.clients, &system.shop.buying.purchases.counters);
         let (hits, misses) = clients.cache.recent_hits_and_misses();
         let size = clients.objects.quorum_size();
         let (placement, quorum) = match () {

@@ -11,6 +11,7 @@ use askama::Template;
 use domain::{ItemId, OrderNumber, Shortfall};
 use futures::future::join_all;
 use session::Seen;
+use shop::buying::checkout::Choices;
 use shop::books::browse::Book;
 use shop::buying::counter::UnscannedQuery;
 use std::collections::BTreeMap;
@@ -228,12 +229,9 @@ impl ListEditor<'_> {
     }
 
     async fn total(&self) -> Option<String> {
-        let shop = &self.desk.shop;
         let basket = self.list.basket().filter(|_| self.list.mode.is_sale())?;
-        let lines = shop.buying.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
-        let settings = shop.settings.current();
-        let amounts = settings.pricing.quote(None, &lines, settings.today(), &shop.currency);
-        Some(self.desk.money(amounts.total_cents()))
+        let offer = self.desk.shop.buying.checkout.offer(basket.lines(), &Choices::default(), &Seen::default()).await;
+        Some(self.desk.money(offer.total()?.cents()))
     }
 
     pub(super) async fn book(&self, item: Option<ItemId>) -> Option<Arc<Book>> {

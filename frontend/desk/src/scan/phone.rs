@@ -20,7 +20,7 @@ use pricing::{Contents, Destination, Discount, QuoteLine};
 use serde::Deserialize;
 use session::Seen;
 use settings::{Recipient, RecipientError, ShopSettings, payment_method};
-use shop::buying::checkout::PurchaseError;
+use shop::buying::purchases::PurchaseError;
 use shop::common::derived_key;
 use shop::orders::totals::{Totals, TotalsRow};
 use std::sync::Arc;

@@ -7,7 +7,7 @@ use actix_web::http::StatusCode;
 use domain::order::Order;
 use domain::sale::{Line, Refused, SoldLine};
 use domain::{Fulfilment, IdempotencyKey, ItemId, OrderId, OrderNumber, Problem, Shortfall};
-use shop::buying::checkout::PurchaseError;
+use shop::buying::purchases::PurchaseError;
 use shop::buying::counter::HandOverError;
 use shop::common::derived_key;
 use web::page::title_of;

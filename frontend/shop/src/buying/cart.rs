@@ -7,8 +7,8 @@
 //! that are charged are looked up on each request.
 //!
 //! Submodules: `by_title` serves the classic APIs, `cart_orders` records orders in the cart's object, `merge` reports the
-//! titles that two merged carts had in common, `snapshot` is what the customer saw of a cart, `purchase` decides the next
-//! step of a checkout, `checkout` executes the steps, and `refill` takes back the books of an unpaid order.
+//! titles that two merged carts had in common, `purchase` decides the next step of a checkout, `checkout` executes the steps, and
+//! `refill` takes back the books of an unpaid order.
 
 mod by_title;
 mod cart_orders;
@@ -17,15 +17,14 @@ mod listing;
 mod merge;
 mod purchase;
 mod refill;
-mod snapshot;
 
 pub use by_title::read_version;
-pub use checkout::{CartPurchase, CheckoutError, basket_problem};
+pub(crate) use checkout::CartBuyer;
+pub(crate) use purchase::CartStop;
 pub use merge::{CartMerge, MergedTitle};
 pub use refill::Refill;
-pub use snapshot::CartSnapshot;
 
-use super::checkout::Checkout;
+use super::purchases::Purchases;
 use crate::books::browse::{self, Browse};
 use crate::books::sourcing::Sourcing;
 use crdt::{CounterMap, EditError, Object};
@@ -97,7 +96,7 @@ pub struct Carts {
     objects: Objects,
     /// Reads from every holder, and so repairs a cart that only one of them has. For carts that are merged or erased.
     all_holders: Objects,
-    checkout: Arc<Checkout>,
+    purchases: Arc<Purchases>,
     sourcing: Sourcing,
 }
 
@@ -122,9 +121,9 @@ impl Carts {
         self.all_holders.clear(&key(buyer)).await.map(drop)
     }
 
-    /// Creates the carts, stored in `objects`. `checkout` buys them.
-    pub(crate) fn new(browse: Browse, objects: &Objects, checkout: Arc<Checkout>, sourcing: Sourcing) -> Self {
-        Self { browse, objects: objects.with_fewer_calls(), all_holders: objects.clone(), checkout, sourcing }
+    /// Creates the carts, stored in `objects`.
+    pub(crate) fn new(browse: Browse, objects: &Objects, purchases: Arc<Purchases>, sourcing: Sourcing) -> Self {
+        Self { browse, objects: objects.with_fewer_calls(), all_holders: objects.clone(), purchases, sourcing }
     }
 
     /// Returns the cart of this customer.

@@ -80,6 +80,7 @@ pub struct Codes {
     settings: Arc<SettingsStore>,
     currency: Arc<Currency>,
     cards: Arc<GiftCards>,
+    pages: Arc<PageStore>,
 }
 
 impl Codes {
@@ -88,17 +89,19 @@ impl Codes {
         settings: &Arc<SettingsStore>,
         currency: &Arc<Currency>,
         cards: &Arc<GiftCards>,
+        pages: &Arc<PageStore>,
     ) -> Self {
         Self {
             table: store.table("shop", "discount-codes"),
             settings: Arc::clone(settings),
             currency: Arc::clone(currency),
             cards: Arc::clone(cards),
+ pages: Arc::clone(pages),
         }
     }
 
     /// Returns the discount of a code that a customer has typed, if it is valid today. `from` is `None` for a program with a token.
-    pub async fn discount(&self, typed: &str, from: Option<Address>, pages: &PageStore) -> Result<Discount, CodeError> {
+    pub async fn discount(&self, typed: &str, from: Option<Address>) -> Result<Discount, CodeError> {
         let name: CodeName = typed.parse().map_err(|_| CodeError::Unknown)?;
         self.cards.guesses.count(typed, from)?;
         let settings = self.settings.loaded().await.map_err(|_| CodeError::Unavailable)?;
@@ -118,9 +121,9 @@ impl Codes {
             return Err(CodeError::Expired(last));
         }
         let page_books = match &scope {
-            Scope::Page(_) if !pages.is_loaded() => return Err(CodeError::Unavailable),
+            Scope::Page(_) if !self.pages.is_loaded() => return Err(CodeError::Unavailable),
             Scope::Page(id) => {
-                let site = pages.current();
+                let site = self.pages.current();
                 let page = site.all().filter(|page| page.id.to_string() == *id && !page.is_deleted());
                 page.flat_map(|page| &page.books).map(|pick| pick.item).collect()
             }

@@ -1,4 +1,4 @@
-//! [`Counter`]: staff sell books in the shop, and take orders by phone. `stock` receives and counts books.
+//! [`Counter`]: staff sell books in the shop. `stock` receives and counts books.
 //!
 //! Everything is made of operations that have an idempotency key or can be repeated. So a call that was interrupted is completed
 //! by the same call, and nothing is stored about a list of scanned books.
@@ -9,7 +9,7 @@ mod stock;
 pub use earmarks::{DeliveredTitle, Earmark, EarmarkOutcome};
 pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 
-use super::checkout::{Checkout, KeyedPurchase, PurchaseError, other_order};
+use super::purchases::{PurchaseError, Purchases};
 use crate::books::browse::Book;
 use crate::common::derived_key;
 use crate::order_reader::listing::{HandoverFilter, ListedOrder, OrderFilter, Page, Tab};
@@ -19,7 +19,7 @@ use crate::stock::inventory::Inventory;
 use crate::stock::on_order::OnOrder;
 use domain::event::Return;
 use domain::offers::StockedOffer;
-use domain::order::Order;
+use domain::order::{Order, Purchase};
 use domain::sale::{Basket, Line, QuoteLine, Refused};
 use domain::{
     Buyer, Fulfilment, IdempotencyKey, ItemId, MINUTE_MS, Money, OperatorName, OrderId, Problem, ProblemKind, Quantity,
@@ -27,7 +27,6 @@ use domain::{
 use futures::{StreamExt, stream};
 use order_rules::events::returnable;
 use session::Seen;
-use settings::Recipient;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
@@ -38,8 +37,6 @@ const MAX_PACKED_ORDERS: u32 = 20;
 const JUST_COLLECTED_MS: u64 = 15 * MINUTE_MS;
 /// Offers whose orders are read at once.
 const CONCURRENT_OFFERS: usize = 8;
-/// The buyer of orders by phone.
-const PHONE: &str = "phone";
 
 /// Why books were not sold, or not completely. The same call can be made again.
 #[derive(Debug, thiserror::Error)]
@@ -64,7 +61,7 @@ impl From<HandOverError> for Problem {
 /// The work at the counter. It takes no money.
 #[derive(Clone)]
 pub struct Counter {
-    pub(crate) checkout: Arc<Checkout>,
+    pub(crate) purchases: Arc<Purchases>,
     pub(crate) orders: Arc<OrderService>,
     pub(crate) inventory: Inventory,
     pub(crate) on_order: OnOrder,
@@ -97,8 +94,8 @@ impl Counter {
             Some(QuoteLine::new(book.state(), line.quantity, serve::clock::now_ms()).at_price(prices[&line.item]))
         };
         let quote = basket.lines().iter().filter_map(quote).collect();
-        let purchase = KeyedPurchase { quote, ..counter_purchase(key, basket) };
-        let receipt = self.checkout.buy(&purchase, &mut Seen::default()).await?.receipt;
+        let purchase = Purchase { quote, ..self.purchases.keyed(Buyer::counter(), key, basket) };
+        let receipt = self.purchases.buy(purchase, None, &mut Seen::default()).await?;
         Ok(self.complete(receipt.order, by).await?)
     }
 
@@ -118,7 +115,7 @@ impl Counter {
         let standing = self.shelves(&[item]).await?.remove(&item).unwrap_or_default();
         let missing = u64::from(quantity).saturating_sub(standing.for_sale);
         // Asked after the stock was read, so that copies which this very sale has taken are never added again.
-        if missing > 0 && !self.checkout.has_order(&counter_purchase(key, basket.clone())).await? {
+        if missing > 0 && self.earlier_sale(key).await?.is_none() {
             let is_free = self.orders_at_counter(item).await.is_some_and(|orders| orders.is_empty());
             if standing.ordered > 0 || !is_free || !self.knows_all_stock() {
                 return Err(PurchaseError::Refused(Refused::short(item, quantity, Some(standing.for_sale))).into());
@@ -169,7 +166,8 @@ impl Counter {
 
     /// Returns the sale that this key has made, if any.
     pub async fn earlier_sale(&self, key: &IdempotencyKey) -> Result<Option<Order>, Problem> {
-        self.checkout.order_of_key(&Buyer::counter(), key).await.map_err(|error| Problem::from(&error))
+        let receipt = self.purchases.find(self.purchases.order_id(&Buyer::counter(), key)).await;
+        Ok(receipt.map_err(|error| Problem::from(&error))?.map(|receipt| receipt.order))
     }
 
     /// Whether all catalogs answer or have a stand-in. Any other may have copies or orders that the rest have not heard of.
@@ -182,7 +180,7 @@ impl Counter {
     /// # Errors
     /// 503 if the order can't be read or advanced.
     pub async fn complete_earlier(&self, order: OrderId, by: &OperatorName) -> Result<Order, Problem> {
-        let order = self.checkout.receipt(order).await?.order;
+        let order = self.orders.orders.order(order).await?.order;
         if order.is_counter_sale() { self.complete(order, by).await } else { Ok(order) }
     }
 
@@ -204,7 +202,7 @@ impl Counter {
         match self.orders.advance_order(step, to).await {
             // A repetition of the same request may have gone further meanwhile.
             Err(problem) if problem.status == 409 => {
-                let current = self.checkout.receipt(order.id).await?.order;
+                let current = self.orders.orders.order(order.id).await?.order;
                 if current.fulfilment() > to { Ok(current) } else { Err(problem) }
             }
             result => result,
@@ -228,45 +226,4 @@ impl Counter {
         }
         Ok(order)
     }
-
-    /// Places an order for a customer on the phone, and returns it; `None` if its total would not be `total_cents`.
-    ///
-    /// # Errors
-    /// [`PurchaseError`] says whether the purchase may have succeeded.
-    pub async fn order_by_phone(
-        &self,
-        key: &IdempotencyKey,
-        basket: Basket,
-        recipient: Recipient,
-        total_cents: u64,
-    ) -> Result<Option<Order>, PurchaseError> {
-        let mut seen = Seen::default();
-        let quote = self.checkout.confirm(&basket, Some(&recipient), Some(total_cents), &seen).await;
-        let is_as_shown = quote.is_some();
-        let payment = recipient.customer.payment;
-        let buyer = PHONE.parse().unwrap_or_else(|_| unreachable!("the name is short and visible"));
-        let purchase = KeyedPurchase {
-            basket,
-            buyer,
-            key: key.clone(),
-            recipient: Some(recipient),
-            quote: quote.unwrap_or_default(),
-            from: None,
-        };
-        // A repeated purchase returns its order, whatever that would cost now.
-        if !is_as_shown && !self.checkout.has_order(&purchase).await? {
-            return Ok(None);
-        }
-        let bought = self.checkout.buy(&purchase, &mut seen).await?;
-        let is_new = !bought.may_be_repeat();
-        let order = bought.receipt.order;
-        // Another tab may have placed this list with another discount, delivery rate or way to pay.
-        let has_same_terms =
-            order.first_total_cents() == total_cents && order.terms.as_ref().map(|terms| terms.payment) == payment;
-        if is_new || has_same_terms { Ok(Some(order)) } else { Err(other_order(&order)) }
-    }
-}
-
-fn counter_purchase(key: &IdempotencyKey, basket: Basket) -> KeyedPurchase {
-    KeyedPurchase { basket, buyer: Buyer::counter(), key: key.clone(), recipient: None, quote: Vec::new(), from: None }
 }

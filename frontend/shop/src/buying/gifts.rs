@@ -12,33 +12,24 @@
 
 mod marks;
 
-use super::checkout::{Checkout, after_restore};
-use domain::order::{Purchase, Receipt};
-use domain::sale::Basket;
+use super::purchases::{PurchaseError, Purchases, after_restore};
+use domain::order::Receipt;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, Quantity};
 use lists::ListError;
 use lists::edit::Item;
-use pricing::QuoteLine;
-use session::Seen;
-use session::rate_limiter::Address;
-use settings::Recipient;
-use tier_clients::orders::{OrderLookupError, PurchaseError};
 use uuid::Uuid;
 
 pub use marks::{Marked, Marks};
 
-/// Why a gift can't be given.
+/// Why a gift can't be marked.
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum GiftError {
     /// Other visitors give all the wanted copies.
     #[error("other people are already giving all the copies wanted")]
     AllGiven,
-    /// The purchase failed, or its result is unknown.
-    #[error(transparent)]
-    Purchase(#[from] PurchaseError),
     /// The gift was not marked, because no order replica can tell whether it was bought.
     #[error(transparent)]
-    Order(#[from] OrderLookupError),
+    Order(#[from] PurchaseError),
     /// The gift was not marked, or the result is unknown.
     #[error(transparent)]
     Mark(#[from] ListError),
@@ -54,13 +45,13 @@ pub struct Gift {
     pub requested: u64,
 }
 
-/// The visitor who buys a gift.
-#[derive(Clone, Copy)]
-pub struct Giver<'a> {
-    pub buyer: &'a Buyer,
-    pub recipient: &'a Recipient,
-    /// The address by which the purchase is limited; `None` if it has no limit.
-    pub from: Option<Address>,
+/// The order with which a visitor would give a copy.
+pub enum GiftOrder {
+    /// The visitor has given one already, with this order.
+    Own(Box<Receipt>),
+    /// The id of the next free copy.
+    Free(OrderId),
+    AllGiven,
 }
 
 /// Maximum cancelled orders of one book on one list. Each is read before the next copy can be given.
@@ -77,114 +68,75 @@ impl Gift {
 
     /// Returns the order ids of the copies, from the first. There are more than wanted copies, because a cancelled order gives
     /// nothing.
-    fn orders(&self, shop: Uuid) -> impl Iterator<Item = (ItemId, OrderId)> + use<> {
+    fn order_ids(&self, shop: Uuid) -> impl Iterator<Item = OrderId> + use<> {
         let (list, most) = (self.list, self.requested.min(Quantity::MAX.into()).saturating_add(MAX_CANCELLED));
-        let of_book = move |item| (1..=most).map(move |nth| (item, OrderId::of_gift(shop, list, item, nth)));
+        let of_book = move |item| (1..=most).map(move |nth| OrderId::of_gift(shop, list, item, nth));
         self.book().into_iter().flat_map(of_book)
     }
 
-    /// Returns the orders of copies that were bought here and not cancelled.
-    ///
-    /// # Errors
-    /// [`OrderLookupError::Unreachable`] if no order replica can tell.
-    async fn bought(&self, checkout: &Checkout) -> Result<Vec<Receipt>, OrderLookupError> {
-        self.bought_in(checkout, &namespaces(checkout)).await
-    }
-
-    async fn bought_in(&self, checkout: &Checkout, namespaces: &[Uuid]) -> Result<Vec<Receipt>, OrderLookupError> {
-        let mut bought = Vec::new();
-        for namespace in namespaces {
-            for (_, order) in self.orders(*namespace) {
-                match checkout.receipt(order).await {
-                    Ok(receipt) => bought.extend(Some(receipt).filter(gives)),
-                    // Orders are made in sequence, so there are no more.
-                    Err(OrderLookupError::Unknown) => break,
-                    Err(error @ OrderLookupError::Unreachable) => return Err(error),
-                }
-                if bought.len() as u64 >= self.requested {
-                    return Ok(bought);
-                }
-            }
-        }
-        Ok(bought)
-    }
-
-    /// Returns how many copies were bought here or marked; `None` if no order replica can tell.
-    pub async fn given(&self, checkout: &Checkout, marked: &Marked) -> Option<u64> {
-        Some(self.bought(checkout).await.ok()?.len() as u64 + marked.givers(&self.item))
-    }
-
-    /// Returns the order with which this customer has bought a copy here, if there is one.
-    ///
-    /// # Errors
-    /// [`PurchaseError::Unreachable`] if no order replica can tell.
-    pub async fn order_of(&self, checkout: &Checkout, giver: &Buyer) -> Result<Option<OrderId>, PurchaseError> {
-        let bought = self.bought(checkout).await.map_err(|error| PurchaseError::Unreachable(error.to_string()))?;
-        Ok(bought.iter().find(|receipt| receipt.order.buyer == *giver).map(|receipt| receipt.order.id))
-    }
-
-    /// Buys the next free copy. If this customer has already bought one, returns that order, so that a repeated request buys
-    /// nothing more.
-    pub async fn give(
+    /// Returns the orders of copies that were bought here and not cancelled, and the next id if more are wanted. The `known` orders are
+    /// not looked up.
+    async fn bought(
         &self,
-        checkout: &Checkout,
+        purchases: &Purchases,
+        known: &[Receipt],
+    ) -> Result<(Vec<Receipt>, Option<OrderId>), PurchaseError> {
+        let (mut bought, mut next) = (Vec::new(), None);
+        // The ids have another namespace after each restore.
+        for restore_ms in std::iter::once(None).chain(purchases.restores.iter().copied().map(Some)) {
+            next = None;
+            for order in self.order_ids(after_restore(purchases.namespace, restore_ms)) {
+                let receipt = match known.iter().find(|receipt| receipt.order.id == order) {
+                    Some(receipt) => Some(receipt.clone()),
+                    None => purchases.find(order).await?,
+                };
+                // Orders are made in sequence, so there are no more.
+                let Some(receipt) = receipt else {
+                    next = Some(order);
+                    break;
+                };
+                bought.extend(Some(receipt).filter(|receipt| receipt.order.fulfilment() != Fulfilment::Cancelled));
+                if bought.len() as u64 >= self.requested {
+                    return Ok((bought, None));
+                }
+            }
+        }
+        Ok((bought, next))
+    }
+
+    /// Returns how many copies were bought here or marked.
+    pub async fn given(&self, purchases: &Purchases, marked: &Marked) -> Result<u64, PurchaseError> {
+        Ok(self.bought(purchases, &[]).await?.0.len() as u64 + marked.givers(&self.item))
+    }
+
+    /// Returns the order with which this visitor gives a copy. Each visitor gives only one.
+    pub async fn next_order(
+        &self,
+        purchases: &Purchases,
         marked: &Marked,
-        Giver { buyer: giver, recipient, from }: Giver<'_>,
-        quote: &[QuoteLine],
-        seen: &mut Seen,
-    ) -> Result<Receipt, GiftError> {
-        let recipient = recipient.for_gift();
-        let mut namespaces = namespaces(checkout);
-        let current = namespaces.pop().expect("a shop has a namespace");
-        let earlier = self
-            .bought_in(checkout, &namespaces)
-            .await
-            .map_err(|error| PurchaseError::Unreachable(error.to_string()))?;
-        let mut taken = marked.givers(&self.item) + earlier.len() as u64;
-        if let Some(own) = earlier.into_iter().find(|receipt| receipt.order.buyer == *giver) {
-            return Ok(own);
-        }
-        for (item, order) in self.orders(current) {
-            if taken >= self.requested {
-                break;
-            }
-            let basket = Basket::single(item, Quantity::ONE);
-            let purchase = Purchase { quote: quote.to_vec(), ..Purchase::new(order, giver.clone(), basket) };
-            let receipt = checkout.buy_with_id(purchase, Some(&recipient), from, seen).await?.receipt;
-            if !gives(&receipt) {
-                continue;
-            }
-            if receipt.order.buyer == *giver {
-                return Ok(receipt);
-            }
-            taken += 1;
-        }
-        Err(GiftError::AllGiven)
+        giver: &Buyer,
+        known: &[Receipt],
+    ) -> Result<GiftOrder, PurchaseError> {
+        let (bought, next) = self.bought(purchases, known).await?;
+        let next = next.filter(|_| bought.len() as u64 + marked.givers(&self.item) < self.requested);
+        Ok(match bought.into_iter().find(|receipt| receipt.order.buyer == *giver) {
+            Some(own) => GiftOrder::Own(Box::new(own)),
+            None => next.map_or(GiftOrder::AllGiven, GiftOrder::Free),
+        })
     }
 
     /// Marks the next free copy as bought elsewhere by this giver. Has no effect if the giver has already marked one.
     ///
     /// A purchase reads the marks before it buys, and this function reads the orders after it has marked. So of a mark and a
     /// purchase of the same copy, one notices the other, unless both happen at the same moment.
-    pub async fn mark(&self, checkout: &Checkout, marks: &Marks, giver: &Buyer) -> Result<(), GiftError> {
+    pub async fn mark(&self, purchases: &Purchases, marks: &Marks, giver: &Buyer) -> Result<(), GiftError> {
         let marked = marks.take(self, giver).await?.ok_or(GiftError::AllGiven)?;
-        let bought = self.bought(checkout).await.map(|bought| bought.len() as u64);
-        let error = match bought {
-            Ok(bought) if bought + marked.givers(&self.item) <= self.requested => return Ok(()),
+        let error = match self.given(purchases, &marked).await {
+            Ok(given) if given <= self.requested => return Ok(()),
             Ok(_) => GiftError::AllGiven,
             Err(error) => error.into(),
         };
         marks.take_back(self, giver).await?;
         Err(error)
     }
-}
-
-/// Returns the namespaces of the ids of gifts: the first, and one after each restore.
-fn namespaces(checkout: &Checkout) -> Vec<Uuid> {
-    let restores = std::iter::once(None).chain(checkout.restores.iter().copied().map(Some));
-    restores.map(|restore_ms| after_restore(checkout.namespace(), restore_ms)).collect()
-}
-
-fn gives(receipt: &Receipt) -> bool {
-    receipt.order.fulfilment() != Fulfilment::Cancelled
 }

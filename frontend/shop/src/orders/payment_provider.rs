@@ -9,6 +9,7 @@ use domain::online_payment::PAYMENT_WINDOW_MS;
 use domain::order::Order;
 use order_rules::online_payment::payment_url;
 use parking_lot::{Mutex, MutexGuard};
+use domain::Total;
 use payments::stripe::{Stripe, StripeApi, currency_for};
 use payments::{Failure, Item, Provider as _, SessionRequest};
 use settings::{SettingsStore, ShopSettings};
@@ -337,8 +338,8 @@ pub(crate) fn timeout() -> Failure {
 
 /// Returns the smallest online payment in cents, if this total is below it. An order that costs nothing needs no payment.
 #[must_use]
-pub fn unmet_minimum(total_cents: u64, shop_currency: &str) -> Option<u64> {
-    Some(smallest_payment(shop_currency)).filter(|cents| (1..*cents).contains(&total_cents))
+pub(crate) fn unmet_minimum(total: Total, shop_currency: &str) -> Option<Total> {
+    Some(smallest_payment(shop_currency)).filter(|cents| (1..*cents).contains(&total.cents())).map(Total::from_cents)
 }
 
 #[cfg(test)]

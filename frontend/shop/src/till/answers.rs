@@ -7,7 +7,7 @@ use super::facts::{Books, History};
 use super::same_receipt::Stamp;
 use super::stored::{Mark, Question, StockChange, Ticket};
 use super::{TIME_LIMIT, Till, quantity};
-use crate::buying::checkout::PurchaseError;
+use crate::buying::purchases::PurchaseError;
 use crate::buying::counter::HandOverError;
 use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};
 use domain::event::Return;

@@ -7,7 +7,7 @@
 //! uncertain outcome, the client repeats the request with the same key, which can't create a second order. If the
 //! client sends no key, we generate one and return it in the response's header.
 //!
-//! This handler only checks the request and renders the result. The purchase continues in `Checkout::buy`, in the crate
+//! This handler only checks the request and renders the result. The purchase continues in `Purchases::buy`, in the crate
 //! `shop`.
 
 use super::keyed::keyed;
@@ -21,7 +21,6 @@ use public_api::classic::Bought;
 use serve::ErrorStyle;
 use serve::params::Params;
 use shop::Shop;
-use shop::buying::checkout::KeyedPurchase;
 use std::pin::pin;
 use web::headers::SERVED_BY;
 use web::visitor;
@@ -52,17 +51,11 @@ async fn buy_one(
     let params = Params::read(request, body)?;
     params.only(&["id", "quantity"])?;
     let item = params.required_id()?;
-    let purchase = KeyedPurchase {
-        basket: Basket::single(item, params.quantity()?),
-        buyer: Buyer::default(),
-        key,
-        recipient: None,
-        quote: Vec::new(),
-        from: visitor::limited_buyer(request).await,
-    };
+    let purchases = &shop.buying.purchases;
+    let purchase = purchases.keyed(Buyer::default(), &key, Basket::single(item, params.quantity()?));
+    let from = visitor::limited_buyer(request).await;
     let mut session = visitor::session_or_new(request, &shop.people.signer);
-    let receipt =
-        shop.buying.checkout.buy(&purchase, &mut session.seen).await.map_err(|error| Problem::from(&error))?.receipt;
+    let receipt = purchases.buy(purchase, from, &mut session.seen).await.map_err(|error| Problem::from(&error))?;
     let answer = HttpResponse::Ok()
         .insert_header((SERVED_BY, shop.system.served_by.header_value(false)))
         .json(Bought::new(item, &receipt));

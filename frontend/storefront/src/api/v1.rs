@@ -7,7 +7,6 @@ mod lists;
 mod orders;
 mod session;
 mod shop_info;
-mod terms;
 
 use super::openapi as docs;
 use crate::CUSTOMER_BODY_BYTES;

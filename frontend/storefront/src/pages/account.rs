@@ -15,6 +15,7 @@ use serve::input::{Form, parse_pairs};
 use session::{Member, Session};
 use shop::Shop;
 use shop::people::accounts::AccountError;
+use web::draft::DraftCookie;
 use web::failure::{PageRefusal, PageResult};
 use web::form_error::Error;
 use web::page::{Frame, private_page, see_other};
@@ -116,6 +117,7 @@ pub(super) async fn sign_out(shop: Data<Shop>, Form(out): Form<Out>, request: Ht
     let to = see_other("/sign-in?out=1");
     let Some(member) = session.member() else { return Ok(to) };
     shop.people.accounts.sign_out(member).await;
+    let to = visitor::with_cookie(to, &DraftCookie::CHECKOUT.removal());
     Ok(visitor::with_session(&shop, &request, &session.signed_out(session::new_id()), to))
 }
 

@@ -5,8 +5,8 @@ mod codes;
 mod numbers;
 mod toast;
 
-use super::checkout::waits::makes_two_orders;
 use super::discount::{self, EnteredCode};
+use super::draft;
 use super::form::{self, LocalPath};
 use super::line::{CartWords, MergeWords};
 use super::obstacles::{Obstacles, limit_ahead, recent_orders};
@@ -20,16 +20,17 @@ use domain::sale::Basket;
 use domain::{ItemId, Money, Problem, ProblemKind, Quantity};
 use futures::future::join_all;
 use numbers::{Button, CartForm};
-use pricing::Contents;
 use public_api::v1::Cart;
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
 use serve::reply;
 use session::Session;
-use shop::buying::cart::{CartError, CartSnapshot};
+use shop::buying::cart::CartError;
+use shop::buying::checkout::{Choices, Offer};
 use shop::orders::totals::TotalsRow;
 use shop::{ObjectsError, Shop};
 use text::{Texts, countries};
+use web::draft::Draft;
 use web::failure::{PageRefusal, PageResult, Retry, RetrySafety};
 use web::page::{CODE_SAVED, Frame, parse_book_id, private_page, see_other, title_of};
 use web::visitor;
@@ -71,6 +72,8 @@ pub(super) struct Notice {
     joined: String,
     /// The titles that a refilled cart lacks.
     missing: Vec<MissingBook>,
+    /// Whether the order of a refilled cart had a gift card that this browser does not know.
+    lacks_card: bool,
 }
 
 #[derive(Debug)]
@@ -101,6 +104,8 @@ struct Done {
     joined: Option<String>,
     /// The books of an order that did not all fit back into the cart, such as `7.18`.
     refilled: Option<String>,
+    /// Present if the gift card of that order has to be entered again.
+    card: Option<String>,
     /// Present if the checkout has found the cart empty.
     emptied: Option<String>,
 }
@@ -121,7 +126,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let cart = load_cart(&shop, &session, "/cart").await?;
     let texts = visitor::texts(&request);
     let notice = match &done.refilled {
-        Some(short) => Some(refill_notice(&shop, texts, &cart, short).await),
+        Some(short) => Some(Notice { lacks_card: done.card.is_some(), ..refill_notice(&shop, texts, &cart, short).await }),
         None if done.emptied.is_some() && cart.lines.is_empty() => {
             Some(Notice { text: texts.cart().emptied(), ..Notice::default() })
         }
@@ -364,31 +369,33 @@ async fn render_page(
     let texts = visitor::texts(request);
     let title = if is_wrong { texts.cart().not_changed() } else { texts.layout().your_cart() };
     let frame = Frame::titled(request, title).unlisted().with_session(shop, session);
-    let words = CartWords::from_cart(shop, texts, cart, &[], true).await;
-    let joined = notice.as_ref().map_or_default(|notice| notice.joined.as_str());
-    let merged = words.describe_merge(texts, cart, joined);
     let is_link = entry.is_none() && request.query_string().split('&').any(|pair| pair.starts_with("code="));
     let entry = entry.unwrap_or_else(|| parse_pairs(request.query_string().as_bytes()).unwrap_or_default());
-    let (codes, code) = CartCodes::check(shop, request, entry, cart, &session.seen).await;
+    let draft = draft::load(shop, request, session).await;
+    let (typed_code, cards) = entry.apply(shop, request, &draft).await;
+    let may_wait = cart.lines.iter().map(|line| line.item).collect();
+    let choices = Choices { may_wait, ..discount::choices(request, &typed_code, cards) };
+    let offer = shop.buying.checkout.offer(&cart.offered_lines().unwrap_or_default(), &choices, &session.seen).await;
+    let code = EnteredCode::from_offer(&typed_code, &offer).map(EnteredCode::before_handover);
+    let codes = CartCodes::new(shop, texts, cart, &offer, code.as_ref()).await;
     // The reader of a newsletter wants to see books, not an empty basket. A refusal has to be read here.
     let has_nothing_to_show = is_link && cart.lines.is_empty() && codes.is_only_a_valid_code();
     if let Some(href) = code.as_ref().filter(|_| has_nothing_to_show).and_then(|code| code.books_href(shop)) {
         return discount::remember(request, code.as_ref(), see_other(&format!("{href}?{CODE_SAVED}")));
     }
-    let goods_cents = CartSnapshot::from(cart).total.unwrap_or_default();
-    let goods_cents = goods_cents.saturating_sub(code.as_ref().map_or(0, EnteredCode::cents));
-    let discount_rows = code.as_ref().and_then(|code| code.row(texts, &shop.currency)).map(|row| {
+    let discount_rows = code.as_ref().and_then(|code| code.row(texts)).map(|row| {
         let label = texts.discounts().after_discount().into();
-        vec![row, TotalsRow { label, amount: texts.money(goods_cents, &shop.currency) }]
+        vec![row, TotalsRow { label, amount: texts.money(offer.goods().cents(), &shop.currency) }]
     });
-    let classes: Vec<_> = words.lines.iter().filter_map(|line| line.tax_class.clone()).collect();
-    let mut delivery = delivery(shop, texts, Contents::from_classes(&classes), goods_cents)
-        .filter(|_| !code.as_ref().is_some_and(EnteredCode::gives_free_delivery));
-    if makes_two_orders(shop, cart, words.awaited_lines()).await {
+    let mut delivery = delivery(&offer, texts).filter(|_| !code.as_ref().is_some_and(EnteredCode::gives_free_delivery));
+    if offer.later.is_some() {
         let words = texts.waiting();
         let prices = if delivery.is_some() { words.two_deliveries() } else { "" };
         delivery = Some(format!("{} {} {prices}", words.two_orders(), words.two_orders_reason()));
     }
+    let words = CartWords::new(shop, texts, cart, &offer, &[], true).await;
+    let merged = words.describe_merge(texts, cart, notice.as_ref().map_or_default(|notice| notice.joined.as_str()));
+    let classes: Vec<_> = words.lines.iter().filter_map(|line| line.tax_class.clone()).collect();
     let price_note = PriceNote::new(shop, texts, &classes);
     let obstacles = obstacles(shop, request, session, cart, &words).await;
     let page = CartPage {
@@ -402,8 +409,11 @@ async fn render_page(
         obstacles,
         merged,
     };
-    let response = discount::remember(request, code.as_ref(), private_page(status, &page));
-    let response = discount::remember_cards(request, &page.codes.card_codes.join(" "), response);
+    let mut response = discount::remember(request, code.as_ref(), private_page(status, &page));
+    let next_draft = Draft { cards: offer.cards.usable_codes(), placed: None, ..draft.clone() };
+    if next_draft != draft {
+        response = visitor::with_cookie(response, &draft::cookie(shop, request, session, next_draft));
+    }
     visitor::with_session(shop, request, session, response)
 }
 
@@ -416,16 +426,15 @@ async fn obstacles(shop: &Shop, request: &HttpRequest, session: &Session, cart: 
     Obstacles::new(shop, visitor::texts(request), limit, &orders).await
 }
 
-/// Returns what a delivery to the first country of the shop costs, for books at this price.
-fn delivery(shop: &Shop, texts: Texts, contents: Contents, cents: u64) -> Option<String> {
-    let settings = shop.settings.current();
-    let rates = settings.delivery();
+/// Returns what a delivery to the first country of the shop would cost.
+fn delivery(offer: &Offer, texts: Texts) -> Option<String> {
+    let rates = offer.settings.delivery();
     // The price of a local rate does not hold for the country.
-    let cost = rates.usual(rates.all().first()?.country, contents).filter(|rate| rate.postal_codes.is_empty())?;
-    let money = |amount: Money| texts.money(amount.cents().into(), &shop.currency);
+    let cost = rates.usual(rates.all().first()?.country, offer.contents).filter(|rate| rate.postal_codes.is_empty())?;
+    let money = |amount: Money| texts.money(amount.cents().into(), &offer.currency);
     let free_from = cost.tariff.free_from().map(money);
     let country = countries::name(cost.country, texts.language);
-    let price = money(cost.tariff.price_for(cents));
+    let price = money(cost.tariff.price_for(offer.goods().cents()));
     Some(match free_from {
         Some(total) => texts.cart().delivery_free_from(country, price, total),
         None => texts.cart().delivery(country, price),

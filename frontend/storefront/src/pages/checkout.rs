@@ -2,6 +2,7 @@
 //!
 //! Its form has a key that was created with the page. A double click, a reload or the Back button sends the same key, and the
 //! same key never creates a second order. The form also sends the total that it shows, and buys at no other.
+//! `shop::buying::checkout` decides; this module only reads the form and shows the offer.
 
 mod cards;
 mod choices;
@@ -12,19 +13,19 @@ mod page;
 mod purchase;
 mod source;
 mod summary;
-pub(super) mod waits;
+mod visit;
 
 use super::cart::in_words;
-use super::discount;
 use super::form::{owner, signed_out, verify_form_session};
-use super::give;
 use super::obstacles::{LOOKUP_TIMEOUT, recent_orders};
+use super::{discount, draft, give};
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
+use domain::gift_card::CardCode;
 use domain::order::Order;
 use domain::sale::Line;
 use domain::{ItemId, Quantity};
-use form::CheckoutForm;
+use form::Exit;
 use notice::Occasion;
 use serve::input::Form;
 use session::Session;
@@ -32,26 +33,13 @@ use shop::Shop;
 use shop::buying::cart::CartError;
 use shop::orders::progress::online::invites_payment;
 use tokio::time::timeout;
-use web::failure::{PageRefusal, PageResult, Retry, RetrySafety};
+use visit::CheckoutVisit;
+use web::failure::{PageRefusal, PageResult, RetrySafety};
 use web::page::{no_store, see_other};
 use web::visitor;
 
-pub(super) use page::{LegalNote, legal_notes, test_mode_note};
+pub(super) use form::CheckoutForm;
 pub(super) use source::{GiftSource, Source, parse_quantity};
-pub(super) use summary::price_or_free;
-
-/// Query in the address of an order that can be found by its number and an e-mail address.
-pub(super) const FOUND: &str = "?found=1";
-
-struct CheckoutVisit<'a> {
-    shop: &'a Shop,
-    request: &'a HttpRequest,
-    session: Session,
-    source: Source,
-    form: CheckoutForm,
-    /// The visitor's latest orders, if the page offers to finish their payments.
-    orders: Vec<Order>,
-}
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let source = Source::from_request(&shop, &request)?;
@@ -62,24 +50,21 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
         return Ok(visitor::with_session(&shop, &request, &session, response));
     }
     let orders = recent_orders(&shop, &session).await;
-    if let Some(order) = orders.first().filter(|order| invites_payment(order) && is_same_purchase(&source, order)) {
+    if let Some(order) = orders.first().filter(|order| invites_payment(order) && source.is_repeat_of(order)) {
         return Ok(no_store(visitor::with_session(&shop, &request, &session, see_other(&order.page_path()))));
     }
-    let form = timeout(LOOKUP_TIMEOUT, prefilled_form(&shop, &session, &orders)).await;
-    let mut form = form.unwrap_or_else(|_| CheckoutForm::from_customer(None, &shop.settings.current()));
-    form.code = discount::remembered(&request);
-    form.gift_cards = discount::remembered_cards(&request);
-    if matches!(source, Source::Gift(_)) {
+    let (form, draft) = futures::join!(
+        timeout(LOOKUP_TIMEOUT, prefilled_form(&shop, &session, &orders)),
+        draft::load(&shop, &request, &session)
+    );
+    let form = form.unwrap_or_else(|_| CheckoutForm::from_customer(None, &shop.settings.current()));
+    let mut form = if draft.subject == source.draft_subject() { form.with_draft(&draft) } else { form };
+    form.code = draft::code(&request, &draft);
+    form.gift_cards = draft.cards.join(" ");
+    if matches!(source, Source::Gift(_)) && draft.subject != source.draft_subject() {
         form.is_gift = form::YES.into();
     }
     CheckoutVisit { shop: &shop, request: &request, session, source, form, orders }.show(Occasion::Arrival).await
-}
-
-/// Whether a checkout would only repeat this order, as after the browser's Back button on the payment page. A cart is empty by
-/// then, and its page offers the order.
-fn is_same_purchase(source: &Source, order: &Order) -> bool {
-    let lines = order.open_lines().map(|line| (line.item, line.quantity));
-    matches!(source, Source::Book(line) if lines.eq([(line.item, line.quantity)]))
 }
 
 /// Returns the form with the details of the visitor's latest order. A member without one gets the account's e-mail address, and
@@ -112,6 +97,11 @@ pub(super) async fn submit(
     let mut form = CheckoutForm::from_fields(fields)?;
     let source = Source::from_request(&shop, &request)?;
     let token = Some(form.token.as_str());
+    if form.exit == Some(Exit::Save) {
+        let session = verify_form_session(&shop, &request, token, &source.href())?;
+        let cookie = draft::cookie(&shop, &request, &session, form.to_draft(source.draft_subject()));
+        return Ok(HttpResponse::NoContent().cookie(cookie).finish());
+    }
     let session = match source {
         Source::Cart => owner(&shop, &request, token, &source.href()).await?,
         Source::Book(_) | Source::Gift(_) => {
@@ -123,19 +113,30 @@ pub(super) async fn submit(
         }
     };
     let key = form.key()?;
+    apply_code_field(&shop, &request, &mut form).await;
+    let visit = CheckoutVisit { shop: &shop, request: &request, session, source, form, orders: Vec::new() };
+    match (visit.form.change()?, visit.form.exit) {
+        (Some((item, quantity)), _) => visit.change_line(item, quantity).await,
+        (None, Some(Exit::SignIn)) => Ok(visit.leave(&visit.source.sign_in_href())),
+        (None, Some(Exit::Change | Exit::Save)) => Ok(visit.leave(&visit.source.origin())),
+        (None, None) if visit.form.is_update() => visit.show(Occasion::Update).await,
+        (None, None) => Box::pin(visit.order(key)).await,
+    }
+}
+
+/// Takes what is typed into the field for codes as a discount code or a gift card, or removes the one whose button was pressed.
+async fn apply_code_field(shop: &Shop, request: &HttpRequest, form: &mut CheckoutForm) {
     let entry = std::mem::take(&mut form.entry);
     if !form.remove_code.is_empty() {
         form.code.clear();
-    } else if discount::is_card(&shop, &request, &entry).await {
+    } else if !form.remove_card.is_empty() {
+        let is_removed = |code: CardCode| shop.gift_cards.keys.card_id(&code).to_string() == form.remove_card;
+        let kept = form.applied_cards().into_iter().filter(|typed| !typed.parse().is_ok_and(is_removed));
+        form.gift_cards = kept.collect::<Vec<_>>().join(" ");
+    } else if discount::is_card(shop, request, &entry).await {
         form.gift_card = entry;
     } else if !entry.trim().is_empty() {
         form.code = entry;
-    }
-    let visit = CheckoutVisit { shop: &shop, request: &request, session, source, form, orders: Vec::new() };
-    match visit.form.change()? {
-        Some((item, quantity)) => visit.change_line(item, quantity).await,
-        None if visit.form.is_update() => visit.show(Occasion::Update).await,
-        None => Box::pin(visit.order(key)).await,
     }
 }
 
@@ -145,7 +146,7 @@ impl CheckoutVisit<'_> {
         match (&mut self.source, quantity) {
             (Source::Cart, _) => self.change_cart(item, quantity).await?,
             (Source::Book(line), Some(quantity)) => *line = Line { quantity, ..*line },
-            (Source::Book(_), None) | (Source::Gift(_), _) => return Ok(self.redirect(&self.source.origin())),
+            (Source::Book(_), None) | (Source::Gift(_), _) => return Ok(self.leave(&self.source.origin())),
         }
         self.show(Occasion::QuantityChange).await
     }
@@ -154,21 +155,7 @@ impl CheckoutVisit<'_> {
         match self.shop.buying.carts.set(&self.session.buyer(), item, quantity, &self.session.seen).await {
             // Another tab may have removed it.
             Ok(_) | Err(CartError::NotInIt(_)) => Ok(()),
-            Err(error) => Err(PageRefusal::from(in_words(error)).with_retry(self.retry(RetrySafety::NothingChanged))),
+            Err(error) => Err(self.retry_page(in_words(error), RetrySafety::NothingChanged)),
         }
-    }
-
-    /// Returns a form that sends this request again, with the same key.
-    fn retry(&self, hint: RetrySafety) -> Retry {
-        let form = CheckoutForm { token: self.shop.people.signer.form_token(&self.session), ..self.form.clone() };
-        Retry { action: self.source.href(), fields: form.into_fields(), hint }
-    }
-
-    fn redirect(&self, to: &str) -> HttpResponse {
-        self.with_session(see_other(to))
-    }
-
-    fn with_session(&self, response: HttpResponse) -> HttpResponse {
-        visitor::with_session(self.shop, self.request, &self.session, response)
     }
 }

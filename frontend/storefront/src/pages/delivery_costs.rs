@@ -1,6 +1,6 @@
 //! The table of what a delivery costs, from the shop's settings. This module does no I/O.
 
-use super::checkout::price_or_free;
+use super::price_note::price_or_free;
 use domain::Money;
 use pricing::DeliveryRate;
 use settings::ShopSettings;

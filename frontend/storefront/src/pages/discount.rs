@@ -1,20 +1,20 @@
 //! The discount code of a basket or a checkout: what it takes off, or why it does not.
 //!
 //! A cookie carries the code from a newsletter's link or the basket to the checkout. It is checked again on each page. Customers type
-//! gift cards into the same field. A second cookie carries those, but only for a short while, because the browser may be shared.
+//! gift cards into the same field. Those are part of the checkout's draft.
 
 use actix_web::cookie::time::Duration;
 use actix_web::cookie::{Cookie, SameSite};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::Money;
 use domain::balance::BalanceRefusal;
-use domain::discount::{CodeName, discount_cents};
+use domain::discount::CodeName;
 use domain::gift_card::CardCode;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use pricing::{Benefit, Destination, Discount, Inapplicable, QuoteLine, Scope};
+use pricing::{Benefit, Discount, Inapplicable, Scope};
 use public_api::v1::Cart;
-use session::Seen;
 use shop::Shop;
+use shop::buying::checkout::{Choices, DiscountChoice, Offer};
 use shop::buying::codes::CodeError;
 use shop::gift_cards::CardError;
 use shop::orders::totals::TotalsRow;
@@ -23,18 +23,14 @@ use web::visitor;
 
 const COOKIE: &str = "bookend-code";
 const LIFETIME: Duration = Duration::days(7);
-const CARD_COOKIE: &str = "bookend-card";
-const CARD_LIFETIME: Duration = Duration::minutes(20);
 
 /// A code that a customer has entered.
-pub(super) struct EnteredCode {
+pub(super) struct EnteredCode<'a> {
     /// As the field shows it.
     pub(super) name: String,
-    discount: Option<Discount>,
-    /// The lines at their reduced prices.
-    result: Result<Vec<QuoteLine>, CodeError>,
-    /// From which price of the goods the delivery is free.
-    pub(super) free_delivery_from: Option<Money>,
+    offer: &'a Offer,
+    discount: Option<&'a Discount>,
+    refusal: Option<CodeError>,
 }
 
 /// The field for a code, and the answer below it.
@@ -43,72 +39,47 @@ pub(super) struct CodeField {
     pub(super) name: String,
     pub(super) answer: String,
     pub(super) is_refused: bool,
-    pub(super) is_applied: bool,
 }
 
-impl EnteredCode {
-    /// Applies a code to a cart; `None` if nothing was typed.
-    pub(super) async fn check(
-        shop: &Shop,
-        request: &HttpRequest,
-        typed: &str,
-        cart: &Cart,
-        seen: &Seen,
-    ) -> Option<Self> {
-        let name = Some(normal_name(typed)).filter(|name| !name.is_empty())?;
-        let discount = shop.buying.codes.discount(typed, Some(visitor::address(request)), &shop.pages).await;
-        let result = match (&discount, cart.offered_lines()) {
-            (Err(error), _) => Err(*error),
-            (Ok(_), Some(lines)) if lines.is_empty() => Ok(Vec::new()),
-            (Ok(discount), Some(lines)) => match shop.buying.checkout.quote_with(&lines, Some(discount), seen).await {
-                Some(result) => result.map_err(CodeError::from),
-                None => Err(CodeError::Unavailable),
-            },
-            (Ok(_), None) => Err(CodeError::Unavailable),
-        };
-        Some(Self { name, discount: discount.ok(), result, free_delivery_from: None })
+/// Returns the choices of a customer who has entered this code and these gift cards.
+pub(super) fn choices(request: &HttpRequest, code: &str, cards: Vec<String>) -> Choices {
+    let discount = (!code.trim().is_empty()).then(|| DiscountChoice::Code(code.into()));
+    Choices { discount, cards, guesser: Some(visitor::address(request)), ..Choices::default() }
+}
+
+impl<'a> EnteredCode<'a> {
+    /// Returns what has become of the typed code in an offer; `None` if nothing was typed.
+    pub(super) fn from_offer(typed: &str, offer: &'a Offer) -> Option<Self> {
+        let entered = offer.discount.as_ref()?;
+        Some(Self { name: normal_name(typed), offer, discount: entered.discount.as_ref(), refusal: entered.refusal })
     }
 
-    /// Applies it to the delivery too. `destination` is `None` for a collection.
-    pub(super) fn with_destination(self, destination: Option<&Destination>) -> Self {
-        let Some(discount) = self.discount.as_ref().filter(|_| self.result.is_ok()) else { return self };
-        match discount.free_delivery_from(destination) {
-            Ok(free_delivery_from) => Self { free_delivery_from, ..self },
-            Err(reason) => Self { result: Err(reason.into()), ..self },
-        }
-    }
-
-    /// The lines at their reduced prices; `None` if the code is refused.
-    pub(super) fn lines(&self) -> Option<&[QuoteLine]> {
-        self.result.as_deref().ok()
+    /// The same code in the basket, where the customer may still choose a delivery.
+    pub(super) fn before_handover(self) -> Self {
+        Self { refusal: self.refusal.filter(|error| *error != Inapplicable::NoDelivery.into()), ..self }
     }
 
     pub(super) fn gives_free_delivery(&self) -> bool {
-        self.result.is_ok() && self.discount.as_ref().is_some_and(|discount| discount.benefit == Benefit::FreeDelivery)
-    }
-
-    /// What it takes off the goods, in cents.
-    pub(super) fn cents(&self) -> u64 {
-        discount_cents(self.lines().unwrap_or_default().iter().map(|one| &one.line))
+        self.refusal.is_none() && self.discount.is_some_and(|discount| discount.benefit == Benefit::FreeDelivery)
     }
 
     /// Its row among the sums.
-    pub(super) fn row(&self, texts: Texts, currency: &str) -> Option<TotalsRow> {
-        let amount = texts.signed_money(-domain::billing::signed(self.cents()), currency);
-        (self.cents() > 0).then(|| TotalsRow { label: texts.discounts().discount(&self.name), amount })
+    pub(super) fn row(&self, texts: Texts) -> Option<TotalsRow> {
+        let cents = Some(self.offer.saving().cents()).filter(|cents| *cents > 0)?;
+        let amount = texts.signed_money(-domain::billing::signed(cents), &self.offer.currency);
+        Some(TotalsRow { label: texts.discounts().discount(&self.name), amount })
     }
 
     pub(super) fn field(&self, shop: &Shop, texts: Texts, cart: &Cart) -> CodeField {
-        let answer = match (&self.result, &self.discount) {
-            (Ok(lines), Some(discount)) => self.confirmation(shop, texts, discount, lines, cart),
-            (Ok(_), None) => String::new(),
-            (Err(error), discount) => refusal(shop, texts, *error, discount.as_ref()),
+        let answer = match self.refusal {
+            Some(error) => refusal(shop, texts, error, self.discount),
+            None => self.discount.map_or_default(|discount| self.confirmation(shop, texts, discount, cart)),
         };
-        CodeField { name: self.name.clone(), answer, is_refused: self.result.is_err(), is_applied: self.result.is_ok() }
+        CodeField { name: self.name.clone(), answer, is_refused: self.refusal.is_some() }
     }
 
-    fn confirmation(&self, shop: &Shop, texts: Texts, discount: &Discount, lines: &[QuoteLine], cart: &Cart) -> String {
-        let words = texts.discounts();
+    fn confirmation(&self, shop: &Shop, texts: Texts, discount: &Discount, cart: &Cart) -> String {
+        let (words, lines) = (texts.discounts(), &self.offer.quote);
         // A basket can become two orders, and a cancellation can leave less.
         let offer = if discount.benefit == Benefit::FreeDelivery && !discount.minimum.is_zero() {
             words.free_delivery_over(texts.money(discount.minimum.cents().into(), &shop.currency))
@@ -136,7 +107,7 @@ impl EnteredCode {
     /// Returns the page with the books that a valid code is for.
     pub(super) fn books_href(&self, shop: &Shop) -> Option<String> {
         let site = shop.pages.current();
-        Some(match &self.discount.as_ref()?.scope {
+        Some(match &self.discount?.scope {
             Scope::Everything => "/".into(),
             Scope::Topic(topic) => super::topic_href(topic),
             Scope::Page(id) => {
@@ -147,7 +118,7 @@ impl EnteredCode {
 
     /// Whether it may apply later, with other books or on another day.
     pub(super) fn is_worth_keeping(&self) -> bool {
-        self.name.parse::<CodeName>().is_ok() && !matches!(self.result, Err(CodeError::Unknown | CodeError::Expired(_)))
+        self.name.parse::<CodeName>().is_ok() && !matches!(self.refusal, Some(CodeError::Unknown | CodeError::Expired(_)))
     }
 }
 
@@ -167,7 +138,7 @@ pub(super) async fn is_card(shop: &Shop, request: &HttpRequest, typed: &str) -> 
         return false;
     }
     let from = Some(visitor::address(request));
-    match shop.buying.codes.discount(typed, from, &shop.pages).await {
+    match shop.buying.codes.discount(typed, from).await {
         Err(CodeError::Unknown) => true,
         Err(CodeError::TooManyGuesses(_)) => typed.parse::<CardCode>().is_ok(),
         Err(CodeError::Unavailable) => {
@@ -221,38 +192,20 @@ pub(super) fn remembered(request: &HttpRequest) -> String {
 }
 
 /// Makes the browser remember this code, or forget the one that it has.
-pub(super) fn remember(request: &HttpRequest, code: Option<&EnteredCode>, response: HttpResponse) -> HttpResponse {
+pub(super) fn remember(request: &HttpRequest, code: Option<&EnteredCode<'_>>, response: HttpResponse) -> HttpResponse {
     let name = code.filter(|code| code.is_worth_keeping()).map_or("", |code| code.name.as_str());
     // A typo must not cost the customer the code that they had.
     let is_typo = name.is_empty() && code.is_some_and(|code| code.name != remembered(request));
     if is_typo || name == remembered(request) {
         return response;
     }
-    with_cookie(request, (COOKIE, LIFETIME), name, response)
+    with_cookie(request, name, response)
 }
 
-/// Returns the gift cards that this browser has entered in the basket, with spaces between them.
-pub(super) fn remembered_cards(request: &HttpRequest) -> String {
-    request.cookie(CARD_COOKIE).map_or_default(|cookie| cookie.value().to_owned())
-}
-
-pub(super) fn remember_cards(request: &HttpRequest, codes: &str, response: HttpResponse) -> HttpResponse {
-    if codes == remembered_cards(request) {
-        response
-    } else {
-        with_cookie(request, (CARD_COOKIE, CARD_LIFETIME), codes, response)
-    }
-}
-
-/// An empty value removes the cookie.
-fn with_cookie(
-    request: &HttpRequest,
-    (name, lifetime): (&'static str, Duration),
-    value: &str,
-    response: HttpResponse,
-) -> HttpResponse {
-    let cookie = Cookie::build(name, utf8_percent_encode(value, NON_ALPHANUMERIC).to_string()).path("/");
-    let cookie = cookie.max_age(if value.is_empty() { Duration::ZERO } else { lifetime });
+/// Makes the browser remember the code with this name. An empty name removes the cookie.
+pub(super) fn with_cookie(request: &HttpRequest, name: &str, response: HttpResponse) -> HttpResponse {
+    let cookie = Cookie::build(COOKIE, utf8_percent_encode(name, NON_ALPHANUMERIC).to_string()).path("/");
+    let cookie = cookie.max_age(if name.is_empty() { Duration::ZERO } else { LIFETIME });
     visitor::with_cookie(
         response,
         &cookie.http_only(true).same_site(SameSite::Lax).secure(visitor::is_https(request)).finish(),

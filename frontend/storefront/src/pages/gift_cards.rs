@@ -2,16 +2,16 @@
 
 mod form;
 
-use super::checkout::{FOUND, LegalNote, legal_notes, test_mode_note};
 use super::form::{Visit, signed_out, verify_form_session};
 use super::obstacles::{Obstacles, recent_orders};
-use super::order::forwarding;
-use super::order::linked_order;
+use super::order::{FOUND, forwarding, linked_order};
+use super::small_print::{LegalNote, legal_notes, test_mode_note};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::balance::BalanceRefusal;
+use domain::draw::MAX_CARDS;
 use domain::gift_card::{CardKey, OrderCard};
 use domain::order::Order;
 use domain::{OrderNumber, Problem, ProblemKind};
@@ -22,11 +22,12 @@ use serve::clock;
 use serve::input::Form;
 use session::Session;
 use shop::Shop;
-use shop::buying::checkout::{CardPurchase, PurchaseError};
+use shop::buying::checkout::{Choices, OrderRequest, PlaceError, Source};
+use shop::buying::purchases::PurchaseError;
 use shop::gift_cards::{CardError, FoundCard};
 use text::{Link, Texts};
 use web::dialog::Dialog;
-use web::failure::{PageRefusal, PageResult, Retry, RetrySafety, of_purchase};
+use web::failure::{PageRefusal, PageResult, Retry, RetrySafety};
 use web::form_error::Error;
 use web::gift_card::PrintedCard;
 use web::page::{Frame, private_page, see_other};
@@ -87,26 +88,39 @@ pub(super) async fn buy(shop: Data<Shop>, Form(form): Form<CardForm>, request: H
     let key = form.key.parse().map_err(|_| Problem::missing("key", "The form's key is missing. Reload the page."))?;
     let settings = shop.settings.loaded().await.map_err(|error| retry_page(error.into()))?;
     let texts = visitor::texts(&request);
-    let (amount, recipient) = match form.read(&shop, &settings, texts) {
+    let with_errors = |session: &Session, errors| {
+        Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &GiftCardsPage::new(&shop, &request, session, &form, errors)))
+    };
+    let (amount, customer) = match form.read(&shop, &settings, texts) {
         Ok(choices) => choices,
-        Err(errors) => {
-            let page = GiftCardsPage::new(&shop, &request, &session, &form, errors);
-            return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &page));
-        }
+        Err(errors) => return with_errors(&session, errors),
     };
     visitor::limit_orders(&request, &shop).map_err(|error| retry_page(error.into()))?;
-    let email = recipient.customer.email.clone();
-    let from = visitor::limited_buyer(&request).await;
-    let purchase = CardPurchase { amount, buyer: session.buyer(), key, recipient, from };
-    let order = match shop.buying.checkout.buy_card(purchase, &mut session.seen).await {
-        Ok(order) => order,
-        Err(PurchaseError::OverLimit(limit)) => {
+    let email = customer.email.clone();
+    let order = OrderRequest {
+        source: Source::GiftCard(amount),
+        customer: Some(customer),
+        language: texts.language,
+        choices: Choices::default(),
+        shown: None,
+        buyer: session.buyer(),
+        key,
+        from: visitor::limited_buyer(&request).await,
+    };
+    let order = match shop.buying.checkout.place(&order, Some(&mut session)).await {
+        Ok(placed) => placed.receipt.order,
+        Err(PlaceError::Refused(obstacle)) => {
+            let other_payment = || ("payment", texts.gift_cards().payment_changed().into());
+            let (field, text) = obstacle.describe(texts, &shop.currency).unwrap_or_else(other_payment);
+            return with_errors(&session, vec![Error { field, text }]);
+        }
+        Err(PlaceError::Purchase(PurchaseError::OverLimit(limit))) => {
             let orders = recent_orders(&shop, &session).await;
             let obstacles = Some(Obstacles::new(&shop, texts, Some(limit), &orders).await.after_refusal());
             let page = GiftCardsPage { obstacles, ..GiftCardsPage::new(&shop, &request, &session, &form, Vec::new()) };
             return Ok(private_page(StatusCode::FORBIDDEN, &page));
         }
-        Err(error) => return Err(retry_page(of_purchase(&error))),
+        Err(error) => return Err(retry_page(error.into())),
     };
     let is_findable = match &email {
         Some(email) => shop.orders.make_findable(&order, email).await,
@@ -135,7 +149,7 @@ pub(super) async fn check(shop: Data<Shop>, Form(form): Form<BalanceForm>, reque
     let answer = found.and_then(|card| describe_balance(&shop, texts, card));
     let status = match answer {
         Ok(_) => StatusCode::OK,
-        Err(CardError::Refused(_)) => StatusCode::UNPROCESSABLE_ENTITY,
+        Err(CardError::Refused(_) | CardError::TooMany) => StatusCode::UNPROCESSABLE_ENTITY,
         Err(CardError::TooManyGuesses(_)) => StatusCode::TOO_MANY_REQUESTS,
         Err(CardError::Unavailable) => StatusCode::SERVICE_UNAVAILABLE,
     };
@@ -169,6 +183,7 @@ pub(super) fn explain(texts: Texts, error: CardError) -> String {
             texts.discounts().too_many_guesses(texts.duration(limited.after_s.get().into()))
         }
         CardError::Unavailable => words.unavailable().into(),
+        CardError::TooMany => words.too_many_cards(MAX_CARDS),
     }
 }
 

@@ -10,13 +10,14 @@ use super::live::Offer;
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::supply::Supply;
-use domain::{ItemId, Problem, ProblemKind};
+use domain::{ItemId, Problem};
 use futures::future::join_all;
 use lists::edit::{Item, Kind};
 use lists::{Link, Sheet, SheetLine};
 use session::Session;
 use shop::Shop;
-use shop::buying::gifts::{Gift, GiftError, Marked};
+use shop::buying::gifts::{Gift, GiftError, GiftOrder, Marked};
+use shop::order_reader::OrderLookupError;
 use text::{StockWords, Texts};
 use uuid::Uuid;
 use web::failure::{PageRefusal, PageResult, wrong};
@@ -74,7 +75,7 @@ pub(super) async fn given(
     let marked = &shop.buying.marks.load(list).await.unwrap_or_default();
     let describe = async |(at, line): (usize, &SheetLine)| {
         let gift = gift_of(list, line);
-        let given = if at < MAX_ASKED { gift.given(&shop.buying.checkout, marked).await } else { None };
+        let given = if at < MAX_ASKED { gift.given(&shop.buying.purchases, marked).await.ok() } else { None };
         let own = shop.buying.marks.is_by(&session.buyer(), &gift, marked);
         let left = !own && given.is_none_or(|given| given < gift.requested);
         let offer = match gift.book().filter(|_| left) {
@@ -119,15 +120,17 @@ pub(super) enum GiftRefusal {
 }
 
 impl GiftRefusal {
-    /// Describes an error. `all_given` is the message if nothing is left to give.
-    pub(super) fn from_error(texts: Texts, error: GiftError, all_given: &'static str) -> Self {
+    pub(super) fn all_given(texts: Texts) -> Self {
+        Self::WithMessage(StatusCode::CONFLICT, texts.gifts().all_given().into())
+    }
+
+    fn from_mark_error(texts: Texts, error: GiftError) -> Self {
         let problem = match error {
-            GiftError::AllGiven => return Self::WithMessage(StatusCode::CONFLICT, all_given.into()),
-            GiftError::Purchase(error) => Problem::from(&error),
-            GiftError::Order(error) => error.into(),
+            GiftError::AllGiven => return Self::WithMessage(StatusCode::CONFLICT, texts.gifts().given_by_other().into()),
+            GiftError::Order(_) => OrderLookupError::Unreachable.into(),
             GiftError::Mark(error) => in_words(error),
         };
-        if problem.status >= 500 || problem.kind == ProblemKind::OrderLimit {
+        if problem.status >= 500 {
             return Self::Failed(problem);
         }
         Self::WithMessage(status_of(&problem), wrong(texts, &problem).unwrap_or(texts.gifts().sold_out()).into())
@@ -167,16 +170,12 @@ pub(super) async fn instead_of_checkout(
 ) -> Result<Option<HttpResponse>, PageRefusal> {
     let texts = visitor::texts(request);
     let refusal = match load_gift(shop, texts, source).await {
-        Ok((gift, marked)) => {
+        Ok((gift, marked)) => match gift.next_order(&shop.buying.purchases, &marked, &session.buyer(), &[]).await {
+            Ok(GiftOrder::Own(receipt)) => return Ok(Some(see_other(&format!("/orders/{}", receipt.order.id)))),
+            Ok(GiftOrder::AllGiven) => GiftRefusal::all_given(texts),
             // If no order replica can tell, the purchase finds out.
-            if let Ok(Some(order)) = gift.order_of(&shop.buying.checkout, &session.buyer()).await {
-                return Ok(Some(see_other(&format!("/orders/{order}"))));
-            }
-            if gift.given(&shop.buying.checkout, &marked).await.is_none_or(|given| given < gift.requested) {
-                return Ok(None);
-            }
-            GiftRefusal::from_error(texts, GiftError::AllGiven, texts.gifts().all_given())
-        }
+            Ok(GiftOrder::Free(_)) | Err(_) => return Ok(None),
+        },
         Err(refusal) => refusal,
     };
     refusal.show(shop, request, source.list, session).await.map(Some)
@@ -231,8 +230,8 @@ async fn perform(
             let source = GiftSource { list: gift.list, link: shop.buying.lists.links.to_read(gift.list), item };
             return Ok(Some(see_other(&Source::Gift(source).href())));
         }
-        FormAction::Mark => gift.mark(&shop.buying.checkout, &shop.buying.marks, &buyer).await,
+        FormAction::Mark => gift.mark(&shop.buying.purchases, &shop.buying.marks, &buyer).await,
         FormAction::TakeBack => shop.buying.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
     };
-    done.map(|()| None).map_err(|error| GiftRefusal::from_error(texts, error, texts.gifts().given_by_other()))
+    done.map(|()| None).map_err(|error| GiftRefusal::from_mark_error(texts, error))
 }

@@ -4,14 +4,14 @@
 //! catalogs reject it.
 
 use domain::tax::TaxClass;
-use domain::waiting::{AwaitedLine, Expectation};
+use domain::waiting::Expectation;
 use domain::{Quantity, Shortfall};
 use futures::future::{OptionFuture, join_all};
-use pricing::QuoteLine;
 use public_api::v1::{Cart, CartLine};
 use session::Seen;
 use shop::Shop;
-use shop::buying::cart::{CartMerge, CartSnapshot, MergedTitle};
+use shop::buying::cart::{CartMerge, MergedTitle};
+use shop::buying::checkout::Offer;
 use text::Texts;
 use web::page::{Frame, cover_href};
 
@@ -77,23 +77,23 @@ pub(super) struct MergeWords {
 
 impl CartWords {
     /// Returns the cart in words. `refused` are lines that a catalog has just rejected; their stock is more recent.
-    pub(super) async fn from_cart(
+    pub(super) async fn new(
         shop: &Shop,
         texts: Texts,
         cart: &Cart,
+        offer: &Offer,
         refused: &[Shortfall],
         may_wait: bool,
     ) -> Self {
-        let offered = cart.offered_lines().filter(|_| may_wait).unwrap_or_default();
-        let outage = &shop.buying.checkout.outage(&offered).await;
         let line = async |line: &CartLine| {
-            let refused = refused.iter().chain(&outage.shortfalls).find(|short| short.item == line.item);
-            let words = LineWords::from_line(shop, texts, line, refused, may_wait).await;
-            let is_unconfirmed = words.short.is_none() && outage.is_unconfirmed(line.item);
-            LineWords { expectation: words.expectation.or(is_unconfirmed.then_some(Expectation::Unconfirmed)), ..words }
+            let refused = refused.iter().chain(&offer.shortfalls).find(|short| short.item == line.item);
+            let expectation = offer.awaited.iter().find(|one| one.item == line.item).map(|one| one.expectation);
+            LineWords::from_line(shop, texts, line, refused, expectation, may_wait).await
         };
         let lines = join_all(cart.lines.iter().map(line)).await;
-        let total = CartSnapshot::from(cart).total.map(|cents| texts.money(cents, &shop.currency));
+        let sum = |line: &CartLine| Some(u64::from(line.book.as_ref()?.price_cents).saturating_mul(line.quantity));
+        let total: Option<u64> = cart.lines.iter().filter(|line| !line.is_archived).map(sum).sum();
+        let total = total.map(|cents| texts.money(cents, &shop.currency));
         let copies =
             cart.lines.iter().filter(|line| !line.is_archived).map(|line| line.quantity).fold(0, u64::saturating_add);
         Self { lines, copies: texts.cart().total().format(copies), total }
@@ -117,18 +117,6 @@ impl CartWords {
             })
         };
         merge.still_in(cart).filter_map(words).collect()
-    }
-
-    /// The books that have to come first.
-    pub(super) fn awaited_lines(&self) -> Vec<AwaitedLine> {
-        let awaited =
-            |line: &LineWords| Some(AwaitedLine { item: line.item.parse().ok()?, expectation: line.expectation? });
-        self.lines.iter().filter_map(awaited).collect()
-    }
-
-    /// Their ids, with spaces between them.
-    pub(super) fn awaited_ids(&self) -> String {
-        self.awaited_lines().iter().map(|line| line.item.to_string()).collect::<Vec<_>>().join(" ")
     }
 
     pub(super) fn waits(&self) -> bool {
@@ -164,6 +152,7 @@ impl LineWords {
         texts: Texts,
         line: &CartLine,
         refused: Option<&Shortfall>,
+        expectation: Option<Expectation>,
         may_wait: bool,
     ) -> Self {
         let CartLine { item, quantity, put_in_at_cents, ref book, is_archived } = *line;
@@ -180,13 +169,7 @@ impl LineWords {
         let before = book.as_ref().and_then(|book| put_in_at_cents.filter(|cents| *cents != book.price_cents));
         let state = lookup.as_ref().map(|found| found.value.state());
         let embargo = state.and_then(|state| shop.books.sourcing.embargo(state));
-        let is_held_back = state.is_some_and(|state| shop.books.sourcing.is_held_back(state));
         let available = book.as_ref().map(|book| book.available);
-        let lacks_copies =
-            is_held_back || refused.map_or(available, |short| short.left).is_some_and(|left| left < quantity);
-        let expectation = state
-            .filter(|_| may_wait && lacks_copies)
-            .and_then(|state| shop.books.sourcing.supply(state).expectation());
         Self {
             item: item.to_string(),
             expectation,
@@ -212,7 +195,7 @@ impl LineWords {
                 Some(Short { text: texts.cart().no_longer_sold().into(), instead: None })
             } else if may_wait && state.is_some_and(|state| state.stock_only.value) {
                 short(texts, quantity, refused, available)
-            } else if expectation.is_some() {
+            } else if expectation.is_some_and(|expectation| !expectation.is_unconfirmed()) {
                 short(texts, quantity, None, None)
             } else if let Some(day) = embargo {
                 Some(Short { text: texts.wait_date(Expectation::OnSale(day)), instead: None })
@@ -221,11 +204,6 @@ impl LineWords {
             },
         }
     }
-}
-
-/// Returns the lines with their prices and tax classes; `None` if a book can't be loaded, or a line exceeds an order's limit.
-pub(super) async fn quote_lines(shop: &Shop, cart: &Cart, seen: &Seen) -> Option<Vec<QuoteLine>> {
-    shop.buying.checkout.quote_lines(&cart.offered_lines()?, seen).await
 }
 
 /// Returns why this number of copies can't be bought: the answer of a catalog, or otherwise the known stock.

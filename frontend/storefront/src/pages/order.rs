@@ -5,7 +5,7 @@ pub(super) mod forms;
 pub(super) mod forwarding;
 mod online;
 
-use super::checkout::{FOUND, test_mode_note};
+use super::small_print::test_mode_note;
 use super::withdrawal::Undo;
 use actix_web::HttpRequest;
 use actix_web::HttpResponse;
@@ -44,6 +44,8 @@ use web::{document, visitor};
 const DRAWS_REFRESH_S: u64 = 10;
 /// The query of the page after a checkout that was sent again with other details.
 pub(super) const EARLIER: &str = "earlier";
+/// Query in the address of an order that can be found by its number and an e-mail address.
+pub(super) const FOUND: &str = "?found=1";
 
 #[derive(Template)]
 #[template(path = "pages/order.html")]

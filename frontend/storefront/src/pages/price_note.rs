@@ -43,3 +43,8 @@ pub(super) const fn tax_sentence(tax: TaxInPrices, texts: Texts) -> &'static str
         TaxInPrices::Added => texts.checkout().tax_added(),
     }
 }
+
+/// Returns the price of a handover in words.
+pub(super) fn price_or_free(texts: Texts, cents: u64, currency: &str) -> String {
+    if cents == 0 { texts.checkout().free().into() } else { texts.money(cents, currency) }
+}

@@ -2,19 +2,24 @@
 //! the permission, because the visitor may come from a mail, without a session.
 
 use super::cart::{in_words, with_alert};
+use super::checkout::CheckoutForm;
 use super::order::linked_order;
-use actix_web::HttpRequest;
+use super::{discount, draft};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
+use domain::discount::DiscountName;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use order_rules::{balances, online_payment};
 use serde::Deserialize;
 use serve::input::Form;
+use session::Session;
 use shop::Shop;
 use shop::buying::cart::CartError;
 use shop::orders::progress::online::is_abandoned;
+use web::draft::Draft;
 use web::failure::{PageRefusal, PageResult};
 use web::page::{no_store, see_other};
 use web::visitor;
@@ -67,8 +72,26 @@ pub(super) async fn submit(
     };
     session.saw_in_cart(refill.cart.units());
     let short: Vec<String> = refill.short.iter().map(ToString::to_string).collect();
-    let response = no_store(see_other(&format!("/cart?refilled={}", short.join("."))));
-    Ok(visitor::with_session(&shop, &request, &session, response))
+    let response = restore_entries(&shop, &request, &session, &order, format!("/cart?refilled={}", short.join("."))).await;
+    Ok(visitor::with_session(&shop, &request, &session, no_store(response)))
+}
+
+/// Redirects to the cart with what the customer had entered for the order. The browser that has placed it still has all of that in its
+/// draft. Any other gets the details and the code from the order, which does not know the codes of its gift cards.
+async fn restore_entries(shop: &Shop, request: &HttpRequest, session: &Session, order: &Order, cart: String) -> HttpResponse {
+    let draft = draft::load(shop, request, session).await;
+    let had_card = order.checkout_card_cents() > 0 && balances::checkout_refusal(order).is_none();
+    let mut response = see_other(&if had_card && draft.cards.is_empty() { cart + "&card=1" } else { cart });
+    if let Some(DiscountName::Code(name)) = order.discount().map(|discount| &discount.name) {
+        response = discount::with_cookie(request, name.as_str(), response);
+    }
+    if draft.fields.is_empty() {
+        let customer = shop.orders.customer_for_next_order(order).await;
+        let restored = CheckoutForm::from_customer(customer.as_ref(), &shop.settings.current()).to_draft(String::new());
+        let cookie = draft::cookie(shop, request, session, Draft { cards: draft.cards, ..restored });
+        response = visitor::with_cookie(response, &cookie);
+    }
+    response
 }
 
 /// Whether an unpaid order may be cancelled without a question. After a split, that could raise the price of the other part.

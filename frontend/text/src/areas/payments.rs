@@ -153,6 +153,9 @@ texts! {
         refilled:
             en "The books from your order are back in your basket.",
             de "Die Bücher Ihrer Bestellung liegen wieder im Warenkorb.";
+        enter_card_again:
+            en "To pay with your gift card, please enter its code again.",
+            de "Wenn Sie mit Ihrem Gutschein bezahlen möchten, geben Sie seinen Code bitte noch einmal ein.";
         refilled_partly:
             en "We couldn’t put everything back in your basket:",
             de "Wir konnten nicht alles zurück in Ihren Warenkorb legen:";

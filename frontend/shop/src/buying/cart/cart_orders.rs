@@ -17,7 +17,7 @@
 //! A guest's cart can be merged into a member's while the result of an attempt is unknown. Then the member's cart *adopts* that
 //! order: it is the next one to be asked for, so its books are not bought twice.
 
-use crate::buying::checkout::after_restore;
+use crate::buying::purchases::after_restore;
 use crdt::{Actor, CounterMap, Dot, EditError};
 use domain::sale::{Basket, Line, SoldLine};
 use domain::{IdempotencyKey, ItemId, OrderId, Quantity};

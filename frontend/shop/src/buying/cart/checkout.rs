@@ -1,94 +1,32 @@
 //! Buys a cart: executes the steps that `purchase.rs` decides, and settles orders that an interrupted checkout left behind.
 
 use super::cart_orders::{CartOrders, Slot};
-use super::purchase::{CartCheckout, CheckoutStep, Stopped};
-use super::{CartError, CartSnapshot, Carts};
-use crate::buying::checkout::Bought;
+use super::purchase::{CartCheckout, CartStop, CheckoutStep};
+use super::{CartError, Carts};
 use crdt::{CounterMap, EditError, Object};
 use derive_more::From;
-use domain::order::{Purchase, Receipt};
-use domain::sale::{Basket, Line, Refused};
-use domain::{Buyer, IdempotencyKey, Money, Problem, ProblemKind, shortfall};
-use futures::future::join_all;
-use session::rate_limiter::Address;
+use domain::order::Receipt;
+use domain::sale::Basket;
+use domain::{IdempotencyKey, OrderId};
 use session::{Seen, Session};
-use settings::Recipient;
+use std::time::Instant;
 use tier_clients::objects::{Author, Changed, ObjectsError, counters, empty_map};
 use tier_clients::orders::PurchaseError;
 use wire::cart::Key;
 
-/// A request to buy a cart.
-#[derive(Clone, Debug)]
-pub struct CartPurchase {
-    /// The key that makes repetitions harmless.
-    pub key: IdempotencyKey,
-    /// What the customer saw of the cart.
-    pub snapshot: CartSnapshot,
-    /// The total with delivery and tax that the customer saw, in cents; `None` if not sent.
-    pub total_cents: Option<u64>,
-    /// The customer with the shop's terms; `None` for an anonymous order.
-    pub recipient: Option<Recipient>,
-    /// The address by which the purchase is limited; `None` if it has no limit.
-    pub from: Option<Address>,
-}
+/// The one who decides whether a cart's books are ordered, and orders them.
+pub(crate) trait CartBuyer {
+    /// Whether to order this basket, which the cart has now.
+    async fn accepts(&mut self, basket: &Basket, seen: &Seen) -> bool;
 
-/// Why a cart was not bought, or its result is unknown.
-#[derive(Clone, Debug, PartialEq, thiserror::Error)]
-pub enum CheckoutError {
-    /// The cart can't be read or written. Nothing was bought.
-    #[error(transparent)]
-    Cart(#[from] CartError),
-    #[error("the cart is empty")]
-    Empty,
-    /// The cart or its price differs from what the customer saw. Nothing was bought.
-    #[error("the cart has changed")]
-    NotAsSeen,
-    /// An order may exist, and no order replica that answers knows.
-    #[error("the cart may already have been ordered")]
-    Unsure,
-    /// The purchase failed.
-    #[error(transparent)]
-    Purchase(#[from] PurchaseError),
-}
-
-impl From<CheckoutError> for Problem {
-    fn from(error: CheckoutError) -> Self {
-        match error {
-            CheckoutError::Cart(error) => error.into(),
-            CheckoutError::Empty => {
-                Self::definite(ProblemKind::CartEmpty, "The cart is empty: there is nothing to buy.")
-            }
-            CheckoutError::NotAsSeen => Self::definite(
-                ProblemKind::CartChanged,
-                "The cart's contents or total have changed: nothing was bought.",
-            ),
-            CheckoutError::Unsure => Self::uncertain(
-                ProblemKind::CheckoutUncertain,
-                "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
-            ),
-            CheckoutError::Purchase(error) => basket_problem(&error),
-        }
-    }
-}
-
-/// Describes why a basket was not bought. One problem lists all books that are short, however many lines the basket has.
-pub fn basket_problem(error: &PurchaseError) -> Problem {
-    match error {
-        PurchaseError::Refused(Refused::Short { lines }) => shortfall::not_enough(lines),
-        error => error.into(),
-    }
-}
-
-impl From<Stopped> for CheckoutError {
-    fn from(stopped: Stopped) -> Self {
-        match stopped {
-            Stopped::Empty => Self::Empty,
-            Stopped::NotAsSeen => Self::NotAsSeen,
-            Stopped::TooMuch(error) => CartError::TooMuch(error).into(),
-            Stopped::Unsure => Self::Unsure,
-            Stopped::Purchase(error) => error.into(),
-        }
-    }
+    /// Orders the accepted basket under this id, or the part of it that an interrupted attempt had.
+    async fn buy(
+        &mut self,
+        order: OrderId,
+        basket: Basket,
+        is_first_attempt: bool,
+        seen: &mut Seen,
+    ) -> Result<Receipt, PurchaseError>;
 }
 
 /// Why the cart was not written.
@@ -118,61 +56,38 @@ impl Carts {
     ///
     /// There is at most one order for the content of a cart, however many requests at however many frontends ask for it. The
     /// same key returns the same order, even if the cart has changed since. If another request made an order of the cart at the
-    /// same time, or the response to an earlier one was lost, that order is returned and nothing else is bought. A customer who
-    /// sends what they saw of the cart buys only that.
-    ///
-    /// # Errors
-    /// [`CheckoutError`] says whether the cart may have been bought.
-    pub async fn checkout(&self, session: &mut Session, request: &CartPurchase) -> Result<Bought, CheckoutError> {
-        let buyer = session.buyer();
+    /// same time, or the response to an earlier one was lost, that order is returned and nothing else is bought.
+    pub(crate) async fn checkout(
+        &self,
+        session: &mut Session,
+        key: &IdempotencyKey,
+        buyer: &mut impl CartBuyer,
+    ) -> Result<Receipt, CartStop> {
+        let cart = super::key(&session.buyer());
         if session.in_cart() == Some(0) {
             // Another frontend may have answered a checkout of this browser, and not yet recorded its order in the cart.
-            self.read(&super::key(&buyer)).await?;
+            self.read(&cart).await.map_err(CartStop::Cart)?;
         }
-        let bought = self.run_checkout(&buyer, request, &mut session.seen).await?;
-        session.bought_of_cart(&bought.receipt.order);
-        Ok(bought)
-    }
-
-    async fn run_checkout(
-        &self,
-        buyer: &Buyer,
-        request: &CartPurchase,
-        seen: &mut Seen,
-    ) -> Result<Bought, CheckoutError> {
-        let CartPurchase { key, snapshot, total_cents, recipient, from } = request;
-        let cart = super::key(buyer);
-        let cart_orders = self.cart_orders(&cart);
-        let compares = *snapshot != CartSnapshot::default() || total_cents.is_some();
-        let (mut purchase, mut step) = CartCheckout::begin(cart_orders, key.clone(), compares);
-        let mut written = None;
-        let mut customer = None;
-        let mut quote = Vec::new();
+        let (mut purchase, mut step) = CartCheckout::begin(self.cart_orders(&cart), key.clone());
+        let (mut compared, mut written) = (None, None);
         loop {
+            let seen = &mut session.seen;
             step = match step {
                 CheckoutStep::Decide => {
-                    let (next, changed) = self.decide(&cart, &mut purchase).await?;
+                    let (next, changed) = self.decide(&cart, &mut purchase, &mut compared).await.map_err(CartStop::Cart)?;
                     written = changed;
                     next
                 }
                 CheckoutStep::Compare(basket) => {
-                    let confirmed = self.checkout.confirm(&basket, recipient.as_ref(), *total_cents, seen).await;
-                    let is_as_seen = confirmed.is_some() && self.is_as_seen(&basket, snapshot, seen).await;
-                    quote = confirmed.unwrap_or_default();
-                    purchase.compared(basket, is_as_seen)
+                    let is_accepted = buyer.accepts(&basket, seen).await;
+                    purchase.compared(basket, is_accepted)
                 }
-                CheckoutStep::LoadOrder(order) => {
-                    purchase.handle_loaded_order(self.checkout.load_and_remember_order(order, seen).await)
-                }
+                CheckoutStep::LoadOrder(order) => purchase.handle_loaded_order(match self.purchases.find(order).await {
+                    Ok(Some(receipt)) => Ok(Some(self.purchases.finish(receipt, seen).await)),
+                    other => other,
+                }),
                 CheckoutStep::Buy(order, basket) => {
-                    let order_request =
-                        Purchase { quote: quote.clone(), ..Purchase::new(order, buyer.clone(), basket) };
-                    let bought = match recipient.as_ref().filter(|_| purchase.is_first_attempt()) {
-                        Some(recipient) => self.checkout.buy_for(order_request, recipient, *from, seen).await,
-                        None => self.checkout.buy_with_id(order_request, recipient.as_ref(), *from, seen).await,
-                    };
-                    customer = bought.as_ref().ok().and_then(|bought| bought.customer.clone());
-                    purchase.handle_purchase_result(bought.map(|bought| bought.receipt))
+                    purchase.handle_purchase_result(buyer.buy(order, basket, purchase.is_first_attempt(), seen).await)
                 }
                 CheckoutStep::Settle(slot, receipt) => {
                     match written.take() {
@@ -186,48 +101,48 @@ impl Carts {
                     self.forget(&cart, &attempt).await;
                     purchase.written()
                 }
-                CheckoutStep::Done(done) => return Ok(Bought { receipt: *done?, customer }),
+                CheckoutStep::Done(done) => {
+                    return done.map(|receipt| *receipt).inspect(|receipt| session.bought_of_cart(&receipt.order));
+                }
             }
         }
     }
 
-    async fn is_as_seen(&self, basket: &Basket, snapshot: &CartSnapshot, seen: &Seen) -> bool {
-        let price = async |line: &Line| {
-            let book = self.browse.book(line.item, seen).await.ok();
-            let price = book.map(|found| found.value.state().price_at(serve::clock::now_ms()));
-            (line.item, line.quantity.units().into(), price.map(Money::cents))
-        };
-        let now = CartSnapshot::from_lines(join_all(basket.lines().iter().map(price)).await.into_iter());
-        !snapshot.has_other_lines(&now) && !snapshot.has_other_total(&now)
-    }
-
     pub(super) fn cart_orders(&self, cart: &Key) -> CartOrders {
-        CartOrders::new(self.checkout.namespace(), cart.clone(), self.checkout.restores.last().copied())
+        CartOrders::new(self.purchases.namespace, cart.clone(), self.purchases.restores.last().copied())
     }
 
-    /// Returns the next step, and the cart if an attempt was recorded in it.
+    /// Returns the next step, and the cart if an attempt was recorded in it. `compared` keeps the cart across a comparison, which saves
+    /// reading it again.
     async fn decide(
         &self,
         key: &Key,
         purchase: &mut CartCheckout,
-    ) -> Result<(CheckoutStep, Option<Changed>), CheckoutError> {
+        compared: &mut Option<(Object, Instant)>,
+    ) -> Result<(CheckoutStep, Option<Changed>), CartError> {
+        let (earlier, began) = (compared.take(), Instant::now());
         let mut next = None;
         let edit = |object: &mut Object, author: Author| {
             let (step, write) = purchase.decide(counters(object)?, author)?;
+            if matches!(step, CheckoutStep::Compare(_)) {
+                *compared = Some((object.clone(), began));
+            }
             if !write {
                 return Err(Unwritten::Do(step));
             }
             next = Some(step);
             Ok(())
         };
-        match self.objects.change(key, empty_map, edit).await {
+        let changed = match earlier {
+            Some((object, read_at)) => self.objects.change_again(key, object, read_at, edit).await,
+            None => self.objects.change(key, empty_map, edit).await,
+        };
+        match changed {
             Ok(changed) => Ok((next.unwrap_or(CheckoutStep::Decide), Some(changed))),
             Err(Unwritten::Do(step)) => Ok((step, None)),
             // The attempt may have been written, but nothing was bought.
-            Err(Unwritten::Cart(CartError::Objects(ObjectsError::Uncertain))) => {
-                Err(CartError::from(ObjectsError::Unreachable).into())
-            }
-            Err(Unwritten::Cart(error)) => Err(error.into()),
+            Err(Unwritten::Cart(CartError::Objects(ObjectsError::Uncertain))) => Err(ObjectsError::Unreachable.into()),
+            Err(Unwritten::Cart(error)) => Err(error),
         }
     }
 
@@ -261,8 +176,7 @@ impl Carts {
             return None;
         }
         let next = cart_orders.next(cart);
-        // The session's state of the books does not matter here.
-        let receipt = self.checkout.load_and_remember_order(next.order, &mut Seen::default()).await.ok()?;
+        let receipt = self.purchases.find(next.order).await.ok()??;
         self.settle(key, next, &receipt).await
     }
 }

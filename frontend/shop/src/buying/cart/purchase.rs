@@ -9,28 +9,29 @@
 //!   of the books since, the attempt is deleted and the current cart is bought under the same id. If the earlier sale
 //!   appears after all, the order tier decides which of the two counts.
 //!
-//! A customer who sends what they saw of the cart buys exactly that or nothing. An order that already exists is shown in any
-//! case, whatever the cart has or costs now.
+//! The buyer has to accept the cart's basket first. An order that already exists is shown in any case, whatever the cart has or
+//! costs now.
 
+use super::CartError;
 use super::cart_orders::{Attempt, CartOrders, Slot, basket, covers};
 use crdt::{CounterMap, EditError};
 use domain::order::Receipt;
 use domain::sale::{Basket, Refused};
 use domain::{IdempotencyKey, OrderId, Problem};
 use tier_clients::objects::Author;
-use tier_clients::orders::{OrderLookupError, PurchaseError};
+use tier_clients::orders::PurchaseError;
 
-/// Maximum restarts of one checkout while it finishes an earlier attempt.
-const MAX_CHECKOUT_RESTARTS: u32 = 4;
+/// Maximum restarts of one checkout: after a comparison, and while it finishes an earlier attempt.
+const MAX_CHECKOUT_RESTARTS: u32 = 5;
 
 /// Why a checkout ended without an order.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Stopped {
+pub(crate) enum CartStop {
     Empty,
-    /// The cart or its price differs from what the customer saw.
-    NotAsSeen,
-    /// The cart exceeds an order's limits; the text says which.
-    TooMuch(String),
+    /// The buyer has not accepted the cart's basket.
+    NotAccepted,
+    /// The cart can't be read or written, or exceeds an order's limits.
+    Cart(CartError),
     /// An order may exist, and no order replica that answers knows.
     Unsure,
     /// The purchase failed.
@@ -42,7 +43,7 @@ pub(super) enum Stopped {
 pub(super) enum CheckoutStep {
     /// Read the cart and call [`CartCheckout::decide`], which may change it.
     Decide,
-    /// Compare the basket with what the customer saw, and call [`CartCheckout::compared`].
+    /// Ask whether the buyer accepts the basket, and call [`CartCheckout::compared`].
     Compare(Basket),
     /// Look up an order.
     LoadOrder(OrderId),
@@ -53,7 +54,7 @@ pub(super) enum CheckoutStep {
     /// Remove an attempt from the cart. Continue even if that fails.
     Forget(String),
     /// End the checkout with this result.
-    Done(Result<Box<Receipt>, Stopped>),
+    Done(Result<Box<Receipt>, CartStop>),
 }
 
 /// The result that the checkout is waiting for.
@@ -62,7 +63,7 @@ enum State {
     Deciding,
     /// The lookup of an order that was made with the same key.
     Showing,
-    /// The comparison with what the customer saw. `begun`: whether another checkout has started.
+    /// The buyer's answer about the basket. `begun`: whether another checkout has started.
     Comparing {
         begun: bool,
     },
@@ -88,18 +89,17 @@ pub(super) struct CartCheckout {
     /// The order that this checkout asks for.
     next: Slot,
     restarts: u32,
-    /// Whether the customer sent what they saw of the cart. `seen` is the basket that matched it.
-    compares: bool,
-    seen: Option<Basket>,
+    /// The basket that the buyer has accepted.
+    accepted: Option<Basket>,
     state: State,
 }
 
 impl CartCheckout {
-    /// Begins a checkout with the caller's key. `compares`: whether the customer sent what they saw of the cart.
-    pub(super) fn begin(cart_orders: CartOrders, key: IdempotencyKey, compares: bool) -> (Self, CheckoutStep) {
+    /// Begins a checkout with the caller's key.
+    pub(super) fn begin(cart_orders: CartOrders, key: IdempotencyKey) -> (Self, CheckoutStep) {
         let next = cart_orders.slot(1);
         (
-            Self { cart_orders, key, next, restarts: 0, compares, seen: None, state: State::Deciding },
+            Self { cart_orders, key, next, restarts: 0, accepted: None, state: State::Deciding },
             CheckoutStep::Decide,
         )
     }
@@ -116,8 +116,7 @@ impl CartCheckout {
         }
         let current_basket = basket(cart);
         if let Ok(Some(basket)) = &current_basket
-            && self.compares
-            && self.seen.as_ref() != Some(basket)
+            && self.accepted.as_ref() != Some(basket)
         {
             self.state = State::Comparing { begun: self.cart_orders.is_open(cart) };
             return Ok((CheckoutStep::Compare(basket.clone()), false));
@@ -133,12 +132,12 @@ impl CartCheckout {
         let basket = match current_basket {
             Ok(Some(basket)) => basket,
             // Another checkout has bought the cart since the comparison.
-            Ok(None) if self.seen.is_some() && before.is_settled(cart) => {
+            Ok(None) if self.accepted.is_some() && before.is_settled(cart) => {
                 self.state = State::Showing;
                 return Ok((CheckoutStep::LoadOrder(before.order), false));
             }
-            Ok(None) => return Ok((stop(Stopped::Empty), false)),
-            Err(error) => return Ok((stop(Stopped::TooMuch(error)), false)),
+            Ok(None) => return Ok((stop(CartStop::Empty), false)),
+            Err(error) => return Ok((stop(CartStop::Cart(CartError::TooMuch(error))), false)),
         };
         let (attempt, new) = self.cart_orders.begin(cart, author, &self.next, &basket, &self.key)?;
         self.state = State::Buying { attempt, new, is_current: true };
@@ -146,29 +145,29 @@ impl CartCheckout {
     }
 
     /// Takes the result of [`CheckoutStep::LoadOrder`].
-    pub(super) fn handle_loaded_order(&mut self, found: Result<Receipt, OrderLookupError>) -> CheckoutStep {
+    pub(super) fn handle_loaded_order(&mut self, found: Result<Option<Receipt>, PurchaseError>) -> CheckoutStep {
         match (self.state.clone(), found) {
-            (State::Showing, Ok(receipt)) => CheckoutStep::Done(Ok(Box::new(receipt))),
-            (_, Ok(receipt)) => self.settle(receipt),
-            (State::Comparing { .. }, Err(OrderLookupError::Unknown)) => stop(Stopped::NotAsSeen),
-            (State::Resolving { attempt, covered: true }, Err(OrderLookupError::Unknown)) => {
+            (State::Showing, Ok(Some(receipt))) => CheckoutStep::Done(Ok(Box::new(receipt))),
+            (_, Ok(Some(receipt))) => self.settle(receipt),
+            (State::Comparing { .. }, Ok(None)) => stop(CartStop::NotAccepted),
+            (State::Resolving { attempt, covered: true }, Ok(None)) => {
                 self.state = State::Buying { attempt: attempt.name, new: false, is_current: false };
                 CheckoutStep::Buy(self.next.order, attempt.basket)
             }
-            (State::Resolving { attempt, .. }, Err(OrderLookupError::Unknown)) => self.forget(attempt.name, None),
-            (_, Err(_)) => stop(Stopped::Unsure),
+            (State::Resolving { attempt, .. }, Ok(None)) => self.forget(attempt.name, None),
+            (_, Ok(None) | Err(_)) => stop(CartStop::Unsure),
         }
     }
 
-    /// Takes the result of [`CheckoutStep::Compare`]: whether the basket and its price are what the customer saw.
-    pub(super) fn compared(&mut self, basket: Basket, is_as_seen: bool) -> CheckoutStep {
-        if is_as_seen {
-            self.seen = Some(basket);
+    /// Takes the result of [`CheckoutStep::Compare`]: whether the buyer accepts the basket.
+    pub(super) fn compared(&mut self, basket: Basket, is_accepted: bool) -> CheckoutStep {
+        if is_accepted {
+            self.accepted = Some(basket);
             return self.again();
         }
         // Another checkout may have bought what the customer saw.
         let begun = matches!(self.state, State::Comparing { begun: true });
-        if begun { CheckoutStep::LoadOrder(self.next.order) } else { stop(Stopped::NotAsSeen) }
+        if begun { CheckoutStep::LoadOrder(self.next.order) } else { stop(CartStop::NotAccepted) }
     }
 
     /// Whether the current [`CheckoutStep::Buy`] is the first for its basket, as far as the cart shows.
@@ -188,7 +187,7 @@ impl CartCheckout {
             State::Buying { attempt, new, is_current } if has_ended_without_order(&error, new) => {
                 self.forget(attempt, is_current.then_some(error))
             }
-            _ => stop(Stopped::Purchase(error)),
+            _ => stop(CartStop::Purchase(error)),
         }
     }
 
@@ -196,14 +195,14 @@ impl CartCheckout {
     pub(super) fn written(&mut self) -> CheckoutStep {
         match std::mem::replace(&mut self.state, State::Deciding) {
             State::Settling(receipt) => CheckoutStep::Done(Ok(receipt)),
-            State::Forgetting(Some(error)) => stop(Stopped::Purchase(error)),
+            State::Forgetting(Some(error)) => stop(CartStop::Purchase(error)),
             _ => self.again(),
         }
     }
 
     fn again(&mut self) -> CheckoutStep {
         if self.restarts == MAX_CHECKOUT_RESTARTS {
-            return stop(Stopped::Unsure);
+            return stop(CartStop::Unsure);
         }
         self.restarts += 1;
         CheckoutStep::Decide
@@ -221,7 +220,7 @@ impl CartCheckout {
     }
 }
 
-const fn stop(stopped: Stopped) -> CheckoutStep {
+const fn stop(stopped: CartStop) -> CheckoutStep {
     CheckoutStep::Done(Err(stopped))
 }
 

@@ -1,21 +1,19 @@
 //! `/api/v1/cart`: the cart of the visitor who holds the session's cookie.
 
-use super::orders::{add_cards, check_same_terms, created_response, grant_code};
-use super::terms::RequestedTerms;
+use super::orders::place;
 use crate::api::keyed::keyed;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{ItemId, NotValid, Problem};
-use order_rules::balances::checkout_refusal;
-use pricing::Contents;
 use public_api::v1::{Cart, CartOrder};
 use serve::input::parse_json;
 use serve::params::Params;
 use serve::{ErrorStyle, Refusal, intent};
 use session::Session;
-use settings::Recipient;
 use shop::Shop;
-use shop::buying::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
+use shop::buying::cart::CartError;
+use shop::buying::checkout::Source;
+use std::collections::BTreeSet;
 use web::headers::NOT_KEPT;
 use web::visitor;
 
@@ -83,56 +81,9 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         intent::reject_cross_site(&request)?;
         Params::read(&request, &body)?.only(&["customer", "discount_code", "gift_cards"])?;
         let has_body = !body.iter().all(u8::is_ascii_whitespace);
-        let CartOrder { customer, discount_code, gift_cards } =
-            if has_body { parse_json(&body)? } else { CartOrder::default() };
+        let order = if has_body { parse_json(&body)? } else { CartOrder::default() };
         let session = visitor::owner(&request, &shop).await;
-        let contents = async || {
-            let Some(session) = &session else { return Ok(Contents::OnlyBooks) };
-            let cart = shop.buying.carts.show(&session.buyer(), &session.seen).await?;
-            shop.buying.checkout.contents(cart.lines.iter().map(|line| line.item), &session.seen).await
-        };
-        let mut recipient = super::orders::recipient(&shop, &request, customer.clone(), contents).await?;
-        // A visitor without a session has no cart.
-        let mut session = session.ok_or(CheckoutError::Empty)?;
-        let (mut snapshot, mut refusal) = (CartSnapshot::default(), None);
-        if let Some(code) = &discount_code {
-            let cart = shop.buying.carts.show(&session.buyer(), &session.seen).await?;
-            // The code is checked for these lines, so no others may be bought. A repeated request finds the cart empty.
-            snapshot = CartSnapshot::from(&cart);
-            if let Some(lines) = cart.offered_lines().filter(|lines| !lines.is_empty()) {
-                refusal = grant_code(&shop, &request, recipient.as_mut(), code, &lines, &session.seen).await.err();
-            }
-        }
-        refusal = refusal.or(add_cards(&shop, &request, recipient.as_mut(), &gift_cards).await.err());
-        if refusal.is_none() && recipient.as_ref().is_some_and(Recipient::pays_online) {
-            let lines =
-                shop.buying.carts.show(&session.buyer(), &session.seen).await?.offered_lines().unwrap_or_default();
-            shop.buying
-                .checkout
-                .check_online_payment(&shop.orders.payments, &lines, recipient.as_ref(), &session.seen)
-                .await?;
-        }
-        let from = visitor::limited_buyer(&request).await;
-        // No cart has this total. So with a refused code or card nothing is bought, but a repeated request still finds its order.
-        let total_cents = refusal.is_some().then_some(u64::MAX);
-        let purchase = CartPurchase { key, snapshot, total_cents, recipient, from };
-        let bought = match (shop.buying.carts.checkout(&mut session, &purchase).await, refusal) {
-            (Err(CheckoutError::NotAsSeen), Some(refusal)) => return Err(refusal),
-            (result, _) => result?,
-        };
-        let order = &bought.receipt.order;
-        let repeat = shop.buying.checkout.check_repeat(&bought, purchase.recipient.as_ref()).await;
-        repeat.map_err(|error| Problem::from(&error))?;
-        let requested = RequestedTerms {
-            customer: customer.as_ref(),
-            discount_code: discount_code.as_deref(),
-            gift_cards: &gift_cards,
-        };
-        check_same_terms(&bought, &requested)?;
-        if checkout_refusal(order).is_some() {
-            shop.buying.carts.refill(&session.buyer(), order, &session.seen).await?;
-        }
-        created_response(&shop, &request, bought, Some(&session)).await
+        place(&shop, &request, session, key, (Source::Cart, BTreeSet::new()), order).await
     };
     keyed(&request, ErrorStyle::Problem, buy).await
 }

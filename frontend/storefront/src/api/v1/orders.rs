@@ -4,7 +4,6 @@
 //! in the classic API. These endpoints never start a session: the new buyer would turn a retry with the same key into another
 //! order.
 
-use super::terms::RequestedTerms;
 use crate::anonymous::check_anonymous_purchase;
 use crate::api::keyed::keyed;
 use actix_web::http::header::LOCATION;
@@ -13,25 +12,18 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::customer::Customer;
 use domain::draw::MAX_CARDS;
 use domain::order::Receipt;
-use domain::sale::Line;
-use domain::waiting::AwaitedLine;
-use domain::{IdempotencyKey, Problem, ProblemKind};
+use domain::{IdempotencyKey, ItemId, Problem, ProblemKind};
 use futures::future::{join, join_all};
-use order_rules::balances::checkout_refusal;
-use pricing::Contents;
-use public_api::v1::{NewOrder, Order, Orders};
-use public_api::waiting::NewLines;
+use public_api::v1::{CartOrder, NewOrder, Order, Orders};
 use serve::input::Json;
 use serve::params::Params;
 use serve::{ErrorStyle, Refusal};
-use session::{Seen, Session};
-use settings::{CardOffer, Recipient};
+use session::Session;
 use shop::Shop;
-use shop::buying::cart::basket_problem;
-use shop::buying::checkout::{Bought, KeyedPurchase, other_order};
-use shop::buying::codes::CodeError;
+use shop::buying::checkout::{Channel, Choices, DiscountChoice, OrderRequest, Placed, Source};
 use shop::order_reader::{LinkError, OrderLookupError};
 use shop::people::customers::request::check_customer;
+use std::collections::BTreeSet;
 use web::cursor::OrderCursor;
 use web::headers::{NOT_KEPT, SERVED_BY};
 use web::visitor;
@@ -53,173 +45,68 @@ async fn create_order(
     key: IdempotencyKey,
 ) -> Result<HttpResponse, Problem> {
     serve::intent::reject_cross_site(request)?;
-    let mut session = visitor::session(request, &shop.people.signer);
+    let session = visitor::session(request, &shop.people.signer);
     // The purchase must not continue as a guest's: the order's id depends on the customer, so a retry as another guest would
     // create a second order.
     if !shop.people.accounts.session_is_valid_or_unknown(session.as_ref().and_then(Session::member)).await {
         return Err(Problem::definite(ProblemKind::NotSignedIn, SESSION_ENDED));
     }
-    let buyer = session.as_ref().map_or_default(Session::buyer);
-    let mut unseen = Seen::default();
-    let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
-    let contents =
-        async || shop.buying.checkout.contents(order.lines.basket.lines().iter().map(|line| line.item), seen).await;
-    let requested = RequestedTerms {
-        customer: order.customer.as_ref(),
-        discount_code: order.discount_code.as_deref(),
-        gift_cards: &order.gift_cards,
-    };
-    let terms = async {
-        let mut recipient = recipient(shop, request, order.customer.clone(), contents).await?;
-        if let Some(recipient) = &mut recipient {
-            recipient.awaited = awaited_lines(shop, &order.lines).await?;
-            shop.settings.current().check_prepayment(recipient)?;
-        }
-        if let Some(code) = &order.discount_code {
-            grant_code(shop, request, recipient.as_mut(), code, order.lines.basket.lines(), seen).await?;
-        }
-        add_cards(shop, request, recipient.as_mut(), &order.gift_cards).await?;
-        Ok::<_, Problem>(recipient)
-    };
-    let recipient = match Box::pin(terms).await {
-        // The owner may have changed the rate, the ways to pay or the code since the first request, which may have emptied a card.
-        Err(problem)
-            if order.discount_code.is_some()
-                || !order.gift_cards.is_empty()
-                || matches!(problem.kind, ProblemKind::NoDelivery | ProblemKind::PaymentNotOffered) =>
-        {
-            let customer = order.customer.clone().map(|customer| check_customer(customer, false)).transpose()?;
-            let earlier = shop.buying.checkout.earlier_purchase(&buyer, &key, &order.lines.basket, customer.as_ref());
-            let bought = earlier.await.map_err(|error| basket_problem(&error))?.ok_or(problem)?;
-            check_same_terms(&bought, &requested)?;
-            return created_response(shop, request, bought, session.as_ref()).await;
-        }
-        result => result?,
-    };
-
-    let from = visitor::limited_buyer(request).await;
-    let purchase = KeyedPurchase { basket: order.lines.basket, buyer, key, recipient, quote: Vec::new(), from };
-    let check = shop
-        .buying
-        .checkout
-        .check_online_payment(&shop.orders.payments, purchase.basket.lines(), purchase.recipient.as_ref(), seen)
-        .await;
-    // A repeated purchase returns its order.
-    if check.is_err() && !shop.buying.checkout.has_order(&purchase).await.map_err(|error| basket_problem(&error))? {
-        check?;
-    }
-    let bought = shop.buying.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
-    check_same_terms(&bought, &requested)?;
-    created_response(shop, request, bought, session.as_ref()).await
+    let NewOrder { lines, customer, discount_code, gift_cards } = order;
+    let body = CartOrder { customer, discount_code, gift_cards };
+    place(shop, request, session, key, (Source::Books(lines.basket), lines.may_wait), body).await
 }
 
-/// Refuses a request whose key has made an order with other terms.
-pub(super) fn check_same_terms(bought: &Bought, requested: &RequestedTerms<'_>) -> Result<(), Problem> {
-    let order = &bought.receipt.order;
-    if !bought.may_be_repeat() || requested.are_those_of(order) { Ok(()) } else { Err((&other_order(order)).into()) }
-}
-
-/// Lets the customer pay with these gift cards.
-pub(super) async fn add_cards(
+/// Orders the books of a source, of which some may wait, and responds with the order and the updated session cookie. Emails and
+/// invoices are in the language of the request.
+pub(super) async fn place(
     shop: &Shop,
     request: &HttpRequest,
-    recipient: Option<&mut Recipient>,
-    codes: &[String],
-) -> Result<(), Problem> {
-    if codes.is_empty() {
-        return Ok(());
-    }
-    if codes.len() > MAX_CARDS {
+    mut session: Option<Session>,
+    key: IdempotencyKey,
+    (source, may_wait): (Source, BTreeSet<ItemId>),
+    CartOrder { customer, discount_code, gift_cards }: CartOrder,
+) -> Result<HttpResponse, Problem> {
+    let customer = checked_customer(shop, request, customer).await?;
+    if gift_cards.len() > MAX_CARDS {
         return Err(Problem::invalid("gift_cards", format!("An order takes at most {MAX_CARDS} gift cards.")));
     }
-    let needs_customer =
-        || Problem::definite(ProblemKind::GiftCardRefused, "A gift card needs a customer: nothing was bought.");
-    let recipient = recipient.ok_or_else(|| needs_customer().at("gift_cards"))?;
-    let mut cards = Vec::new();
-    for code in codes {
-        let card = shop.gift_cards.find(code, visitor::guesser(request).await).await?.offer(&recipient.awaited)?;
-        if cards.iter().all(|other: &CardOffer| other.balance != card.balance) {
-            cards.push(card);
-        }
-    }
-    recipient.cards = shop.buying.checkout.card_payment(cards);
-    Ok(())
-}
-
-/// Gives the customer the discount of a code, if it applies to these lines.
-pub(super) async fn grant_code(
-    shop: &Shop,
-    request: &HttpRequest,
-    recipient: Option<&mut Recipient>,
-    code: &str,
-    lines: &[Line],
-    seen: &Seen,
-) -> Result<(), Problem> {
-    let needs_customer = || Problem::definite(ProblemKind::CodeRefused, "A code needs a customer: nothing was bought.");
-    let recipient = recipient.ok_or_else(|| needs_customer().at("discount_code"))?;
-    let discount = shop.buying.codes.discount(code, visitor::guesser(request).await, &shop.pages).await?;
-    for line in lines {
-        shop.books.browse.offered_book(line.item, seen).await?;
-    }
-    let quote = shop.buying.checkout.quote_with(lines, Some(&discount), seen).await.ok_or(CodeError::Unavailable)?;
-    Ok(quote.and_then(|_| recipient.grant(discount)).map_err(CodeError::from)?)
-}
-
-/// Returns the lines that may wait, and have to.
-async fn awaited_lines(shop: &Shop, lines: &NewLines) -> Result<Vec<AwaitedLine>, Problem> {
-    let books = shop.books.browse.known_books(lines.may_wait.clone()).await?;
-    if books.is_empty() {
-        return Ok(Vec::new());
-    }
-    let outage = shop.buying.checkout.outage(lines.basket.lines()).await;
-    let awaited = lines.basket.lines().iter().filter_map(|line| {
-        let book = books.get(&line.item)?.state();
-        let is_short = shop.books.sourcing.copies_for_sale(book) < line.quantity.into() || outage.is_short(line.item);
-        if is_short {
-            shop.books.sourcing.awaited_line(book)
-        } else {
-            outage.unconfirmed.iter().find(|awaited| awaited.item == line.item).copied()
-        }
-    });
-    Ok(awaited.collect())
-}
-
-/// Returns the customer with the shop's terms, or checks that the caller may order without one. Mails and invoices are in the
-/// language of the request. `contents` is called only if a delivery rate depends on it.
-pub(super) async fn recipient(
-    shop: &Shop,
-    request: &HttpRequest,
-    customer: Option<Customer>,
-    contents: impl AsyncFnOnce() -> Result<Contents, Problem>,
-) -> Result<Option<Recipient>, Problem> {
-    let Some(customer) = customer else { return check_anonymous_purchase(shop, request).await.map(|()| None) };
-    if visitor::guesser(request).await.is_some() {
-        visitor::limit_orders(request, shop)?;
-    }
-    let settings = shop.settings.loaded().await?;
-    let customer = check_customer(customer, settings.adds_tax())?;
-    let depends_on_contents = customer.address.is_some() && settings.delivery().depend_on_contents();
-    let contents = if depends_on_contents { contents().await? } else { Contents::OnlyBooks };
-    Ok(Some(settings.recipient(customer, contents, visitor::language(request), &shop.currency)?))
-}
-
-/// Returns the response to the buyer of a new order, with the updated session cookie. Fails if the order has lost the race for
-/// a gift card or a code.
-pub(super) async fn created_response(
-    shop: &Shop,
-    request: &HttpRequest,
-    Bought { receipt, customer }: Bought,
-    session: Option<&Session>,
-) -> Result<HttpResponse, Problem> {
-    if let Some((_, refusal)) = checkout_refusal(&receipt.order) {
-        let detail = format!("{refusal}, so the order was cancelled. Use a new key to order again.");
-        return Err(Problem { detail, ..refusal.into() });
-    }
+    let choices = Choices {
+        channel: Channel::Program,
+        discount: discount_code.map(DiscountChoice::Code),
+        cards: gift_cards,
+        guesser: visitor::guesser(request).await,
+        may_wait,
+        ..Choices::default()
+    };
+    let order = OrderRequest {
+        source,
+        customer,
+        language: visitor::language(request),
+        choices,
+        shown: None,
+        buyer: session.as_ref().map_or_default(Session::buyer),
+        key,
+        from: visitor::limited_buyer(request).await,
+    };
+    let Placed { receipt, customer } = shop.buying.checkout.place(&order, session.as_mut()).await?;
     let answer = HttpResponse::Created()
         .insert_header((LOCATION, format!("/api/v1/orders/{}", receipt.order.id)))
         .insert_header((SERVED_BY, shop.system.served_by.header_value(false)))
         .json(with_customer(shop, receipt, customer).await);
-    Ok(session.into_iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer)))
+    Ok(session.iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer)))
+}
+
+/// Returns the customer as the shop stores it, or checks that the caller may order without one.
+async fn checked_customer(
+    shop: &Shop,
+    request: &HttpRequest,
+    customer: Option<Customer>,
+) -> Result<Option<Customer>, Problem> {
+    let Some(customer) = customer else { return check_anonymous_purchase(shop, request).await.map(|()| None) };
+    if visitor::guesser(request).await.is_some() {
+        visitor::limit_orders(request, shop)?;
+    }
+    check_customer(customer, shop.settings.loaded().await?.adds_tax()).map(Some)
 }
 
 /// Orders per page when the request has no limit.

@@ -1,15 +1,16 @@
 //! The basket's field for a discount code or a gift card.
 
 use crate::pages::discount::{self, EnteredCode};
+use crate::pages::draft;
 use crate::pages::gift_cards::explain;
 use actix_web::HttpRequest;
-use domain::draw::MAX_CARDS;
 use domain::gift_card::CardCode;
 use public_api::v1::Cart;
 use serde::Deserialize;
-use session::Seen;
 use shop::Shop;
-use web::visitor;
+use shop::buying::checkout::Offer;
+use text::Texts;
+use web::draft::Draft;
 
 /// The field, or a newsletter's link.
 #[derive(Default, Deserialize)]
@@ -27,7 +28,6 @@ pub(super) struct CartCodes {
     /// What stays in the field, because it was refused.
     pub(super) typed: String,
     pub(super) answers: Vec<CodeAnswer>,
-    pub(super) card_codes: Vec<String>,
 }
 
 pub(super) struct CodeAnswer {
@@ -37,66 +37,44 @@ pub(super) struct CodeAnswer {
     pub(super) removal: Option<(String, &'static str)>,
 }
 
-impl CartCodes {
-    /// Checks what the browser remembers and what was just typed. Returns the discount code too.
-    pub(super) async fn check(
-        shop: &Shop,
-        request: &HttpRequest,
-        entry: CodeEntry,
-        cart: &Cart,
-        seen: &Seen,
-    ) -> (Self, Option<EnteredCode>) {
-        let texts = visitor::texts(request);
-        let mut codes = Self { label: discount::field_label(shop, texts).await, ..Self::default() };
-        let is_card = discount::is_card(shop, request, entry.code.as_deref().unwrap_or_default()).await;
-        let (new_card, new_code) = if is_card { (entry.code, None) } else { (None, entry.code) };
+impl CodeEntry {
+    /// Returns the discount code and the gift cards: those that the browser remembers, changed by what was just typed.
+    pub(super) async fn apply(self, shop: &Shop, request: &HttpRequest, draft: &Draft) -> (String, Vec<String>) {
+        let is_card = discount::is_card(shop, request, self.code.as_deref().unwrap_or_default()).await;
+        let (new_card, new_code) = if is_card { (self.code, None) } else { (None, self.code) };
+        let stays = |code: CardCode| Some(code.ending().to_string()) != self.remove_card;
+        let cards = draft.cards.iter().filter(|typed| typed.parse().is_ok_and(stays)).cloned().chain(new_card);
+        (new_code.unwrap_or_else(|| draft::code(request, draft)), cards.collect())
+    }
+}
 
-        let typed = new_code.unwrap_or_else(|| discount::remembered(request));
-        let code = EnteredCode::check(shop, request, &typed, cart, seen).await;
-        if let Some(code) = &code {
+impl CartCodes {
+    pub(super) async fn new(shop: &Shop, texts: Texts, cart: &Cart, offer: &Offer, code: Option<&EnteredCode<'_>>) -> Self {
+        let mut codes = Self { label: discount::field_label(shop, texts).await, ..Self::default() };
+        if let Some(code) = code {
             let field = code.field(shop, texts, cart);
             let removal = code.is_worth_keeping().then(|| ("code=".into(), texts.discounts().remove()));
             codes.typed = if removal.is_some() { String::new() } else { field.name };
             codes.answers.push(CodeAnswer { text: field.answer, is_refusal: field.is_refused, removal });
         }
-
-        let remembered = discount::remembered_cards(request);
-        let stays = |code: &&str| {
-            code.parse::<CardCode>().is_ok_and(|code| Some(code.ending().to_string()) != entry.remove_card)
-        };
-        for typed in remembered.split(' ').filter(stays).take(MAX_CARDS).chain(new_card.as_deref()) {
-            codes.add_card(shop, request, typed).await;
+        let words = texts.gift_cards();
+        for entered in &offer.cards.entered {
+            codes.answers.push(match entered.result {
+                Ok((card, available)) => {
+                    let balance = words.applied(card.ending, texts.money(available.cents(), &offer.currency));
+                    let removal = Some((format!("remove_card={}", card.ending), words.remove_card()));
+                    CodeAnswer { text: format!("{balance} {}", words.at_checkout()), is_refusal: false, removal }
+                }
+                Err(error) => {
+                    codes.typed.clone_from(&entered.typed);
+                    CodeAnswer { text: explain(texts, error), is_refusal: true, removal: None }
+                }
+            });
         }
-        (codes, code)
+        codes
     }
 
     pub(super) fn is_only_a_valid_code(&self) -> bool {
         matches!(self.answers.as_slice(), [answer] if !answer.is_refusal)
-    }
-
-    async fn add_card(&mut self, shop: &Shop, request: &HttpRequest, typed: &str) {
-        let texts = visitor::texts(request);
-        let words = texts.gift_cards();
-        let code = typed.parse::<CardCode>().ok();
-        if code.as_ref().is_some_and(|code| self.card_codes.contains(&code.reveal())) {
-            return;
-        }
-        let card = shop.gift_cards.find(typed, Some(visitor::address(request))).await.and_then(|card| card.offer(&[]));
-        let refusal = match (card, code) {
-            (Ok(card), Some(code)) if self.card_codes.len() < MAX_CARDS => {
-                let balance = words.applied(card.ending, texts.money(card.cents, &shop.currency));
-                let (text, removal) = (
-                    format!("{balance} {}", words.at_checkout()),
-                    (format!("remove_card={}", code.ending()), words.remove_card()),
-                );
-                self.answers.push(CodeAnswer { text, is_refusal: false, removal: Some(removal) });
-                self.card_codes.push(code.reveal());
-                return;
-            }
-            (Ok(_), _) => words.too_many_cards(MAX_CARDS),
-            (Err(error), _) => explain(texts, error),
-        };
-        typed.clone_into(&mut self.typed);
-        self.answers.push(CodeAnswer { text: refusal, is_refusal: true, removal: None });
     }
 }

@@ -1,8 +1,8 @@
 //! The options of the checkout: collection or delivery, and the ways to pay. This module does no I/O.
 
-use super::waits::Waits;
 use domain::customer::{Handover, Payment};
 use settings::{ShopSettings, payment_method};
+use shop::buying::checkout::{Choices, Offer};
 use text::{Texts, countries};
 use web::rate_choice::{RateChoice, RateOption, limit_text};
 
@@ -17,25 +17,24 @@ pub(super) struct DeliveryChoice {
 }
 
 impl DeliveryChoice {
-    /// `parcels_cents` has the price of the goods of each order; none if it is unknown.
-    pub(super) fn new(choice: &RateChoice<'_>, texts: Texts, currency: &str, parcels_cents: &[u64]) -> Self {
-        let (settings, destination) = (choice.settings, &choice.destination);
-        let rates = choice.options(texts, currency, parcels_cents);
+    pub(super) fn new(choice: &RateChoice<'_>, texts: Texts) -> Self {
+        let Offer { settings, currency, later, .. } = choice.offer;
+        let (destination, rates) = (&choice.destination, choice.options(texts));
         let country = countries::name(destination.country, texts.language);
         let mut sentences = vec![texts.checkout().price_for_country(&country)];
         let mut price = String::new();
-        if let Some(rate) = settings.delivery().to(destination.country).find(|rate| rate.name.is_empty()) {
+        if let Some(rate) = choice.rates().find(|rate| rate.name.is_empty()) {
             if let Some(total) = rate.tariff.free_from() {
                 sentences = vec![texts.checkout().free_from(country, texts.money(total.cents().into(), currency))];
             }
             let time = settings.delivery_time(rate.country, rate.days, texts);
             sentences.extend(time.map(|time| texts.duties().delivery_promise(time)));
-            sentences.extend(rate.limit(destination, choice.contents).map(|limit| limit_text(rate, limit, texts)));
-            price = choice.price_text(rate, texts, currency, parcels_cents);
+            sentences.extend(choice.limit(rate).map(|limit| limit_text(rate, limit, texts)));
+            price = choice.price_text(rate, texts);
         } else if let Some(chosen) = rates.iter().find(|rate| rate.is_chosen) {
             price.clone_from(&chosen.price);
         }
-        sentences.extend((parcels_cents.len() > 1).then(|| texts.waiting().priced_for_each().into()));
+        sentences.extend(later.is_some().then(|| texts.waiting().priced_for_each().into()));
         Self { hint: sentences.join(" "), price, rates }
     }
 }
@@ -73,28 +72,31 @@ pub(super) struct ProviderState<'a> {
     pub(super) test_note: &'static str,
 }
 
-/// Returns the ways to pay, those that can't be chosen last. `payment` is chosen for `handover`.
+/// Returns the first way to pay that works, unless the customer's does. For a page that the customer is about to see.
+pub(super) fn preselected(offer: &Offer, choices: &Choices, provider: ProviderState<'_>) -> Payment {
+    let works = |method: &Payment| !method.is_online() || !provider.is_failing && provider.obstacle.is_none();
+    let chosen = choices.payment.filter(|chosen| offer.methods.contains(chosen));
+    chosen.into_iter().chain(offer.methods.iter().copied()).find(works).unwrap_or(offer.payment)
+}
+
+/// Returns the ways to pay, those that can't be chosen last. `payment` is the chosen one.
 pub(super) fn payment_choices(
-    settings: &ShopSettings,
+    offer: &Offer,
     texts: Texts,
-    handover: Handover,
     payment: Payment,
     provider: ProviderState<'_>,
-    waits: &Waits,
 ) -> Vec<PaymentChoice> {
+    let (settings, handover, awaited) = (&offer.settings, offer.handover(), offer.first_awaited());
     let delivers = !settings.delivery().all().is_empty();
-    let offer = |method: Payment, with: Handover| {
+    let choice_for = |method: Payment, with: Handover| {
         let is_possible = delivers || with == Handover::Collection;
-        let methods = settings.checkout_methods(with, waits.has_books_to_come());
+        let methods = settings.checkout_methods(with, offer.has_books_to_come());
         let choice = (is_possible && methods.contains(&method)).then(|| PaymentChoice {
             value: Some(payment_method::form_value(method)),
             label: payment_method::label(method, with, texts),
-            hint: if waits.is_first_order_waiting()
-                && payment_method::is_in_advance(method)
-                && (!settings.is_prepaid(method) || waits.has_unconfirmed_lines())
-            {
+            hint: if !awaited.is_empty() && payment_method::is_in_advance(method) && !offer.is_prepaid(method) {
                 let words = texts.waiting();
-                if waits.needs_only_confirmation() { words.when_confirmed() } else { words.when_books_are_here() }
+                if awaited.iter().all(|line| line.expectation.is_unconfirmed()) { words.when_confirmed() } else { words.when_books_are_here() }
                     .into()
             } else {
                 payment_method::checkout_hint(method, with, settings, texts)
@@ -116,9 +118,9 @@ pub(super) fn payment_choices(
             (true, true) => PaymentChoice { value: None, hint: texts.payments().online_unavailable().into(), ..choice },
         })
     };
-    let unavailable = |offer: &PaymentChoice, hint: &str, with: Handover| PaymentChoice {
+    let unavailable = |choice: &PaymentChoice, hint: &str, with: Handover| PaymentChoice {
         value: None,
-        label: offer.label,
+        label: choice.label,
         hint: hint.into(),
         warning: "",
         class: class(with),
@@ -126,7 +128,7 @@ pub(super) fn payment_choices(
     };
     let mut choices = Vec::new();
     for method in payment_method::CHOICES {
-        match (offer(method, Handover::Collection), offer(method, Handover::Delivery)) {
+        match (choice_for(method, Handover::Collection), choice_for(method, Handover::Delivery)) {
             (Some(one), Some(other)) if one.label == other.label && one.hint == other.hint => {
                 choices.push(PaymentChoice { class: "", is_chosen: method == payment, ..one });
             }

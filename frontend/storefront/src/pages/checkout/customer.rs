@@ -1,61 +1,33 @@
-//! Reads the customer of the checkout's form, with the shop's terms. This module does no I/O.
+//! Reads the customer of the checkout's form. This module does no I/O.
 
-use super::form::{COLLECTION, CheckoutForm};
+use super::form::CheckoutForm;
 use domain::customer::{Customer, Handover};
-use pricing::Contents;
-use settings::{Recipient, RecipientError, ShopSettings};
+use settings::ShopSettings;
 use text::Texts;
 use web::customer_form::CustomerForm;
 use web::form_error::Error;
 use web::form_fields::FieldReader;
 use web::rate_choice;
 
-/// Why a form orders nothing.
-#[derive(Debug)]
-pub(super) enum DetailsError {
-    /// All validation errors.
-    Fields(Vec<Error>),
-    /// The form has no handover, or its way to pay does not go with the handover.
-    ChoiceNotOffered,
-}
-
 impl CheckoutForm {
     /// Reads whom the order is for.
-    pub(super) fn recipient(
-        &self,
-        settings: &ShopSettings,
-        contents: Contents,
-        texts: Texts,
-        currency: &str,
-    ) -> Result<Recipient, DetailsError> {
-        if !self.is_delivery() && self.handover != COLLECTION {
-            return Err(DetailsError::ChoiceNotOffered);
-        }
+    pub(super) fn read_customer(&self, settings: &ShopSettings, texts: Texts) -> Result<Customer, Vec<Error>> {
         let mut reader = FieldReader::new(texts);
-        let customer = self.read_customer(settings, &mut reader);
-        self.check_delivery(settings, &mut reader);
-        let Some(customer) = customer.filter(|_| reader.errors.is_empty()) else {
-            return Err(DetailsError::Fields(reader.errors));
-        };
-        if self.lacks_offered_payment(settings) {
-            return Err(DetailsError::ChoiceNotOffered);
-        }
-        settings.recipient(customer, contents, texts.language, currency).map_err(|error| match error {
-            RecipientError::NoDelivery(error) => DetailsError::Fields(vec![rate_choice::explain(error, texts)]),
-            RecipientError::PaymentNotOffered(..) => DetailsError::ChoiceNotOffered,
-        })
-    }
-
-    fn read_customer(&self, settings: &ShopSettings, reader: &mut FieldReader) -> Option<Customer> {
-        let labels = reader.texts.checkout();
+        let labels = texts.checkout();
         let handover = if self.is_delivery() { Handover::Delivery } else { Handover::Collection };
-        let customer = self.visible_customer().read(handover, reader);
+        let customer = self.visible_customer().read(handover, &mut reader);
         // Browsers send a line break as two characters.
         let note = reader.paragraphs("note", labels.note(), &self.note.replace("\r\n", "\n"));
         let gift_message = self.gift_message.replace("\r\n", "\n");
         let gift_message = reader.paragraphs("gift_message", labels.gift_message(), &gift_message);
-        let delivery_rate = reader.optional(rate_choice::FIELD, reader.texts.rates().choice(), &self.delivery_rate);
-        Some(Customer { payment: Some(self.payment(settings)), delivery_rate, note, gift_message, ..customer? })
+        let rate = self.rate_fields().chosen().unwrap_or_default();
+        let delivery_rate = reader.optional(rate_choice::FIELD, texts.rates().choice(), &rate);
+        // The checkout would refuse it too, but only after all other errors are corrected.
+        if self.is_delivery() && self.customer.delivery.country().is_some_and(|to| !settings.delivery().reach(to)) {
+            reader.refuse("country", labels.no_delivery());
+        }
+        let customer = customer.filter(|_| reader.errors.is_empty()).ok_or(reader.errors)?;
+        Ok(Customer { payment: self.chosen_payment(settings), delivery_rate, note, gift_message, ..customer })
     }
 
     /// Returns the customer's fields without those that the page hides. The company is among the billing fields.
@@ -75,13 +47,6 @@ impl CheckoutForm {
         let CustomerForm { billing_name, billing, .. } = &self.customer;
         let others = [billing_name, &billing.street, &billing.line2, &billing.postal_code, &billing.city];
         self.has_company() && others.iter().all(|text| text.trim().is_empty())
-    }
-
-    fn check_delivery(&self, settings: &ShopSettings, reader: &mut FieldReader) {
-        let Some(country) = self.customer.delivery.country().filter(|_| self.is_delivery()) else { return };
-        if !settings.delivery().reach(country) {
-            reader.refuse("country", reader.texts.checkout().no_delivery());
-        }
     }
 }
 
@@ -103,21 +68,19 @@ mod tests {
     }
 
     fn customer(form: &CheckoutForm) -> Customer {
-        form.recipient(&settings(), Contents::OnlyBooks, ENGLISH, "€").expect("nothing is wrong").customer
+        form.read_customer(&settings(), ENGLISH).expect("nothing is wrong")
     }
 
     fn wrong_fields(fields: &str) -> Vec<&'static str> {
-        match form(fields).recipient(&settings(), Contents::OnlyBooks, ENGLISH, "€") {
-            Err(DetailsError::Fields(errors)) => errors.iter().map(|error| error.field).collect(),
-            Ok(_) | Err(DetailsError::ChoiceNotOffered) => Vec::new(),
-        }
+        let errors = form(fields).read_customer(&settings(), ENGLISH).err().unwrap_or_default();
+        errors.iter().map(|error| error.field).collect()
     }
 
     #[test]
     fn the_next_form_describes_the_same_customer() {
         for fields in [DELIVERY, "handover=collection&payment=on-receipt&has_billing=yes&company=Town+Library"] {
             let first = customer(&form(&format!("{ANN}&{fields}")));
-            let next = CheckoutForm { amount: "1".into(), ..CheckoutForm::from_customer(Some(&first), &settings()) };
+            let next = CheckoutForm::from_customer(Some(&first), &settings());
             assert_eq!(customer(&next), first);
         }
     }

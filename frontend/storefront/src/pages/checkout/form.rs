@@ -1,17 +1,18 @@
 //! The fields of the checkout's form, and the choices that they stand for. This module does no I/O.
 
-use crate::pages::discount::normal_name;
+use crate::pages::discount::{self, normal_name};
+use actix_web::HttpRequest;
 use domain::customer::{Customer, Handover, Payment};
+use domain::draw::MAX_CARDS;
 use domain::gift_card::CardCode;
-use domain::sale::Basket;
 use domain::{IdempotencyKey, ItemId, Problem, Quantity};
-use pricing::{Contents, Destination};
+use pricing::Destination;
 use serde::Deserialize;
 use settings::{ShopSettings, payment_method};
-use shop::buying::cart::CartSnapshot;
-use std::collections::BTreeSet;
+use shop::buying::checkout::{Choices, Shown};
 use web::customer_form::CustomerForm;
-use web::rate_choice::RateChoice;
+use web::draft::Draft;
+use web::rate_choice::RateFields;
 
 /// Value of `handover` for books that are collected in the shop.
 pub(super) const COLLECTION: &str = "collection";
@@ -19,30 +20,32 @@ pub(super) const COLLECTION: &str = "collection";
 const DELIVERY: &str = "delivery";
 /// Value of a ticked checkbox.
 pub(super) const YES: &str = "yes";
-/// Value of `amount` on a page that names no total.
-pub(super) const OPEN: &str = "open";
 
-/// The content of the form. `lines`, `total` and `amount` are those that the customer has seen.
+/// A way to leave the page that keeps what is typed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Exit {
+    /// Back to the basket, the book or the gift list.
+    Change,
+    SignIn,
+    /// The script saves the draft, because the customer may leave in any other way.
+    Save,
+}
+
+/// The content of the form.
 #[derive(Clone, Default, PartialEq, Eq, Deserialize)]
 // It has the codes of gift cards, which must not get into a log.
 #[cfg_attr(test, derive(Debug))]
 #[serde(default, deny_unknown_fields)]
-pub(super) struct CheckoutForm {
+pub(in crate::pages) struct CheckoutForm {
     pub(super) token: String,
     pub(super) key: String,
-    pub(super) lines: Option<String>,
-    /// The price of the goods, in cents.
-    pub(super) total: Option<u64>,
-    /// The total on the page, in cents, or [`OPEN`].
-    pub(super) amount: String,
-    /// The ids of the books that the page has shown as still to come.
-    pub(super) awaited: String,
-    /// Their dates, and the copies that get a later order; see [`super::waits`].
-    pub(super) dates: String,
-    pub(super) later: String,
-    /// Whether any book has to come first, which can limit the ways to pay.
     #[serde(skip)]
-    pub(super) waits: bool,
+    pub(super) shown: Shown,
+    /// Whether the details are filled in from an earlier order.
+    #[serde(skip)]
+    pub(super) is_from_earlier_order: bool,
+    pub(super) exit: Option<Exit>,
     /// The field for a discount code or a gift card. Its text moves to `code` or `gift_card` before anything else happens.
     pub(super) entry: String,
     /// Not empty if the button beside the discount code was pressed.
@@ -55,9 +58,8 @@ pub(super) struct CheckoutForm {
     /// The gift card that was just entered, and the one that the page has refused.
     pub(super) gift_card: String,
     pub(super) refused_card: String,
-    /// The codes of the gift cards that the page has shown as applied, and the cents that they pay.
+    /// The codes of the gift cards that the page has shown as applied.
     pub(super) gift_cards: String,
-    pub(super) card_cents: u64,
     /// The id of a card, from the button beside it.
     pub(super) remove_card: String,
     #[serde(skip)]
@@ -84,11 +86,12 @@ impl CheckoutForm {
     /// Reads the fields of a request.
     ///
     /// # Errors
-    /// If a field is unknown, or is not a number where one belongs.
-    pub(super) fn from_fields(fields: Vec<(String, String)>) -> Result<Self, Problem> {
+    /// If a field is unknown.
+    pub(super) fn from_fields(mut fields: Vec<(String, String)>) -> Result<Self, Problem> {
+        let shown = Shown::take_fields(&mut fields);
         let (customer, form): (CustomerForm, Self) = CustomerForm::split(fields)?;
-        let waits = form.awaited_items().into_iter().any(|item| !super::waits::is_shown_as_unconfirmed(&form, item));
-        let mut form = Self { waits, customer, ..form };
+        let mut form = Self { shown, customer, ..form };
+        form.shown.proposed_rate = form.rate_fields().accepted();
         if !form.is_gift() {
             form.customer.delivery_name.clear();
             form.gift_message.clear();
@@ -97,7 +100,7 @@ impl CheckoutForm {
     }
 
     /// Prefills the form with a customer's earlier details, except those that applied to that order only.
-    pub(super) fn from_customer(customer: Option<&Customer>, settings: &ShopSettings) -> Self {
+    pub(in crate::pages) fn from_customer(customer: Option<&Customer>, settings: &ShopSettings) -> Self {
         let Some(customer) = customer else { return Self { handover: COLLECTION.into(), ..Self::default() } };
         let can_deliver = customer.address.as_ref().is_some_and(|address| settings.delivery().reach(address.country));
         // A gift goes to the recipient's address, which must not fill in the buyer's next checkout.
@@ -110,6 +113,7 @@ impl CheckoutForm {
             customer: CustomerForm::from_customer(&own),
             handover: if can_deliver { DELIVERY } else { COLLECTION }.into(),
             payment: customer.payment.map_or_default(payment_method::form_value).into(),
+            is_from_earlier_order: true,
             ..Self::default()
         };
         // The page has the company among the billing fields.
@@ -124,35 +128,64 @@ impl CheckoutForm {
         [&self.customer.company, &self.customer.vat_number].iter().any(|text| !text.trim().is_empty())
     }
 
+    /// Returns this prefilled form with what the customer has entered since. A guest who signs in before typing anything, to get the
+    /// details of their last order, keeps those.
+    pub(super) fn with_draft(self, draft: &Draft) -> Self {
+        let Ok(mut typed) = Self::from_fields(draft.fields.clone()) else { return self };
+        let CustomerForm { name, email, delivery, .. } = &typed.customer;
+        if [name, email, &delivery.street].iter().all(|text| text.trim().is_empty()) {
+            let handover = if typed.is_delivery() { typed.handover } else { self.handover };
+            return Self { handover, note: typed.note, is_gift: typed.is_gift, gift_message: typed.gift_message, ..self };
+        }
+        for (field, earlier) in [
+            (&mut typed.customer.name, self.customer.name),
+            (&mut typed.customer.email, self.customer.email),
+            (&mut typed.payment, self.payment),
+        ] {
+            if field.trim().is_empty() {
+                *field = earlier;
+            }
+        }
+        typed
+    }
+
+    pub(in crate::pages) fn to_draft(&self, subject: String) -> Draft {
+        let fields = self.entered_fields().into_iter().map(|(name, value)| (name.into(), value)).collect();
+        let cards = self.applied_cards().into_iter().chain(self.gift_card.parse().map(|code: CardCode| code.reveal()));
+        Draft { subject, fields, cards: cards.collect(), placed: None }
+    }
+
+    /// Returns what the customer has typed and chosen, except for codes.
+    fn entered_fields(&self) -> Vec<(&'static str, String)> {
+        let own = [
+            ("handover", &self.handover),
+            ("delivery_rate", &self.delivery_rate),
+            ("default_rate", &self.default_rate),
+            ("payment", &self.payment),
+            ("is_gift", &self.is_gift),
+            ("note", &self.note),
+            ("newsletter", &self.newsletter),
+            ("gift_message", &self.gift_message),
+        ];
+        let own = own.into_iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| (name, value.clone()));
+        own.chain(self.customer.pairs()).collect()
+    }
+
     /// Returns all fields, for a form that sends them again.
     pub(super) fn into_fields(self) -> Vec<(&'static str, String)> {
+        let others = self.shown.to_fields().into_iter().chain(self.entered_fields());
         let own = [
             ("token", self.token),
             ("key", self.key),
-            ("lines", self.lines.unwrap_or_default()),
-            ("total", self.total.map_or_default(|cents| cents.to_string())),
-            ("amount", self.amount),
-            ("awaited", self.awaited),
-            ("dates", self.dates),
-            ("later", self.later),
             ("code", self.code),
             ("checked_code", self.checked_code),
             ("is_code_applied", self.is_code_applied),
             ("gift_card", self.gift_card),
             ("refused_card", self.refused_card),
-            ("card_cents", if self.card_cents == 0 { String::new() } else { self.card_cents.to_string() }),
             ("gift_cards", self.gift_cards),
-            ("handover", self.handover),
-            ("delivery_rate", self.delivery_rate),
-            ("default_rate", self.default_rate),
-            ("payment", self.payment),
-            ("is_gift", self.is_gift),
-            ("note", self.note),
-            ("newsletter", self.newsletter),
-            ("gift_message", self.gift_message),
             ("mend", self.quantity_change),
         ];
-        own.into_iter().filter(|(_, value)| !value.is_empty()).chain(self.customer.pairs()).collect()
+        own.into_iter().filter(|(_, value)| !value.is_empty()).chain(others).collect()
     }
 
     /// Returns the idempotency key.
@@ -175,8 +208,39 @@ impl CheckoutForm {
         change.map(|quantity_change| quantity_change.split_once(' ').and_then(read).ok_or_else(wrong)).transpose()
     }
 
-    pub(super) fn awaited_items(&self) -> BTreeSet<ItemId> {
-        self.awaited.split(' ').take(Basket::MAX_LINES).filter_map(|id| id.parse().ok()).collect()
+    /// Returns the choices for the next page, with every code that is typed.
+    pub(super) fn typed_choices(&self, request: &HttpRequest, settings: &ShopSettings) -> Choices {
+        let typed_card = Some(self.gift_card.trim().to_owned()).filter(|typed| !typed.is_empty());
+        Choices {
+            destination: self.destination(settings).filter(|_| self.is_delivery()),
+            rate: self.rate_fields().chosen(),
+            payment: self.chosen_payment(settings),
+            ..discount::choices(request, &self.code, self.applied_cards().into_iter().chain(typed_card).collect())
+        }
+    }
+
+    /// Returns the choices for the order, with the codes and waits that the page has shown. So a repeat asks for the same order,
+    /// whatever the stock is by then.
+    pub(super) fn agreed_choices(&self, request: &HttpRequest) -> Choices {
+        Choices {
+            may_wait: self.shown.awaited(),
+            lacking: self.shown.to_come(),
+            ..discount::choices(request, self.applied_code(), self.applied_cards())
+        }
+    }
+
+    /// The code whose discount the total on the page includes; empty if there is none.
+    pub(super) fn applied_code(&self) -> &str {
+        if self.is_code_applied.is_empty() { "" } else { &self.code }
+    }
+
+    pub(super) fn applied_cards(&self) -> Vec<String> {
+        self.gift_cards.split_whitespace().take(MAX_CARDS).map(String::from).collect()
+    }
+
+    /// Whether the form lacks a handover, or has a code or a card whose effect the customer has not seen.
+    pub(super) fn has_unseen_choice(&self) -> bool {
+        !self.is_delivery() && self.handover != COLLECTION || self.has_unchecked_code() || self.has_unchecked_card()
     }
 
     /// Whether the customer has typed or removed a code, and has not seen what that does.
@@ -196,28 +260,9 @@ impl CheckoutForm {
         !self.update.is_empty() || !self.remove_card.is_empty() || !self.remove_code.is_empty()
     }
 
-    /// What the customer saw of the lines.
-    pub(super) fn snapshot(&self) -> CartSnapshot {
-        CartSnapshot { lines: self.lines.clone(), total: self.total }
-    }
-
-    /// The total that the customer saw when ordering, in cents; `None` if the page named none.
-    pub(super) fn shown_total(&self) -> Option<u64> {
-        self.amount.parse().ok()
-    }
-
     /// Whether the customer asks for a delivery.
     pub(super) fn is_delivery(&self) -> bool {
         self.handover == DELIVERY
-    }
-
-    /// The handover that the page shows as chosen.
-    pub(super) fn handover(&self, settings: &ShopSettings) -> Handover {
-        if self.is_delivery() && !settings.delivery().all().is_empty() {
-            Handover::Delivery
-        } else {
-            Handover::Collection
-        }
     }
 
     /// The destination that the page's address stands for, also while a collection is chosen; `None` if the shop does not deliver.
@@ -225,53 +270,13 @@ impl CheckoutForm {
         self.customer.delivery.destination(&settings.delivery().countries())
     }
 
-    pub(super) fn rate_choice<'a>(
-        &'a self,
-        settings: &'a ShopSettings,
-        contents: Contents,
-        goods_cents: Option<u64>,
-    ) -> Option<RateChoice<'a>> {
-        Some(RateChoice {
-            settings,
-            destination: self.destination(settings)?,
-            contents,
-            sent: &self.delivery_rate,
-            sent_default: &self.default_rate,
-            goods_cents: goods_cents.unwrap_or(0),
-            free_from: None,
-        })
+    pub(super) fn rate_fields(&self) -> RateFields<'_> {
+        RateFields { sent: &self.delivery_rate, proposed: &self.default_rate }
     }
 
-    /// The way to pay that the page shows as chosen: the customer's if the shop offers it, otherwise the shop's default.
-    /// Nobody has to pay online without having seen that choice.
-    pub(super) fn payment(&self, settings: &ShopSettings) -> Payment {
-        let offered = self.offered_payments(settings);
-        let default = offered.iter().find(|method| !method.is_online()).unwrap_or(&offered[0]);
-        self.chosen_payment(settings).unwrap_or(*default)
-    }
-
-    fn offered_payments(&self, settings: &ShopSettings) -> Vec<Payment> {
-        settings.checkout_methods(self.handover(settings), self.waits)
-    }
-
-    fn chosen_payment(&self, settings: &ShopSettings) -> Option<Payment> {
-        let offered = self.offered_payments(settings);
-        payment_method::from_form_value(&self.payment).filter(|payment| offered.contains(payment))
-    }
-
-    /// Selects the first way to pay that works, unless the customer's does. For a page that the customer is about to see.
-    pub(super) fn preselect_payment(&mut self, settings: &ShopSettings, is_provider_failing: bool) {
-        let works = |method: &Payment| !(is_provider_failing && method.is_online());
-        let offered = self.offered_payments(settings);
-        if let Some(method) = self.chosen_payment(settings).into_iter().chain(offered).find(works) {
-            self.payment = payment_method::form_value(method).into();
-        }
-    }
-
-    /// Whether the customer asks for a way to pay that the shop does not offer with this handover.
-    pub(super) fn lacks_offered_payment(&self, settings: &ShopSettings) -> bool {
-        let requested = settings.payment_from_form(self.handover(settings), &self.payment);
-        requested.is_some_and(|requested| requested != self.payment(settings))
+    pub(super) fn chosen_payment(&self, settings: &ShopSettings) -> Option<Payment> {
+        let is_delivery = self.is_delivery() && !settings.delivery().all().is_empty();
+        settings.payment_from_form(if is_delivery { Handover::Delivery } else { Handover::Collection }, &self.payment)
     }
 
     pub(super) const fn is_gift(&self) -> bool {

@@ -1,15 +1,15 @@
 //! The message above the checkout: why nothing was bought, or what stands in the way. This module does no I/O.
 
-use super::Source;
 use super::form::CheckoutForm;
+use super::source::Source;
 use super::summary::Summary;
-use super::waits::Waits;
 use crate::pages::discount::CodeField;
-use crate::pages::line::{CartWords, LineWords};
+use crate::pages::line::CartWords;
 use actix_web::http::StatusCode;
-use domain::{Shortfall, VisitorLimit};
-use settings::{ShopSettings, payment_method};
-use shop::buying::cart::CartSnapshot;
+use domain::waiting::AwaitedLine;
+use domain::{Shortfall, Total, VisitorLimit};
+use settings::payment_method;
+use shop::buying::checkout::{Choices, Offer, Shown};
 use text::Texts;
 use web::form_error::Error;
 
@@ -80,15 +80,14 @@ impl Point {
 
 /// What the customer sent, and what the page shows now.
 pub(super) struct Comparison<'a> {
-    pub(super) settings: &'a ShopSettings,
     pub(super) texts: Texts,
-    pub(super) currency: &'a str,
     pub(super) source: &'a Source,
     pub(super) form: &'a CheckoutForm,
     pub(super) cart: &'a CartWords,
-    pub(super) snapshot: &'a CartSnapshot,
+    pub(super) choices: &'a Choices,
+    pub(super) offer: &'a Offer,
+    pub(super) now: &'a Shown,
     pub(super) summary: &'a Summary,
-    pub(super) waits: &'a Waits,
     pub(super) code: Option<&'a CodeField>,
     pub(super) card_refusals: &'a [String],
 }
@@ -104,14 +103,14 @@ impl Comparison<'_> {
             let heading = texts.not_enough_copies().format(count);
             return (count > 0).then_some(Notice { heading, is_calm: false, points: short });
         }
-        let has_other_lines = self.form.snapshot().has_other_lines(self.snapshot);
+        let has_other_lines = self.form.shown.has_other_lines(self.now);
         let lines = has_other_lines.then(|| Point::new("in-cart", texts.lines_changed()));
         let errors = occasion.errors().iter().map(|error| Point::new(error.field, &error.text));
         let problems = [
             (texts.not_enough_copies_refused().format(count), short),
-            (self.texts.waiting().waits_now().into(), self.new_waits(|line| !line.is_unconfirmed()).collect()),
-            (self.texts.waiting().unconfirmed_now().into(), self.new_waits(LineWords::is_unconfirmed).collect()),
-            (self.texts.waiting().date_changed().into(), self.new_dates().collect()),
+            (self.texts.waiting().waits_now().into(), self.new_waits(false)),
+            (self.texts.waiting().unconfirmed_now().into(), self.new_waits(true)),
+            (self.texts.waiting().date_changed().into(), self.new_dates()),
             (texts.cart_changed().into(), lines.into_iter().collect()),
             (texts.price_changed().into(), self.new_price().into_iter().collect()),
             (self.texts.layout().check_form().into(), errors.collect()),
@@ -125,8 +124,7 @@ impl Comparison<'_> {
         points.extend(self.new_cards());
         points.extend(self.new_code());
         points.extend(
-            self.waits
-                .has_other_division(self.form)
+            self.form.shown.has_other_division(self.now)
                 .then(|| Point::new("summary", self.texts.waiting().orders_changed())),
         );
         // The cart may look the same again by now, although it differed during the purchase. Then the total is the only point.
@@ -144,36 +142,30 @@ impl Comparison<'_> {
         })
     }
 
-    fn new_waits(&self, is_meant: fn(&LineWords) -> bool) -> impl Iterator<Item = Point> {
-        let unseen = self.cart.lines.iter().filter(|line| !self.form_shows_wait(line));
-        unseen.filter(move |line| is_meant(line)).filter_map(|line| {
-            Some(Point {
-                rest: format!(": {}", self.texts.wait_words(line.expectation?)),
-                ..Point::new("in-cart", &line.title)
-            })
-        })
+    /// Returns the lines that the form has not shown as waiting: those that are unconfirmed, or the others.
+    fn new_waits(&self, are_unconfirmed: bool) -> Vec<Point> {
+        let shown = self.form.shown.awaited();
+        let is_new = |line: &&AwaitedLine| !shown.contains(&line.item) && line.expectation.is_unconfirmed() == are_unconfirmed;
+        let new = self.offer.awaited.iter().filter(is_new);
+        new.filter_map(|line| self.about_line(line, &self.texts.wait_words(line.expectation))).collect()
     }
 
-    fn form_shows_wait(&self, line: &LineWords) -> bool {
-        self.form.awaited.split(' ').any(|id| id == line.item)
+    fn new_dates(&self) -> Vec<Point> {
+        let shown = self.form.shown.awaited();
+        let new = self.offer.awaited.iter().filter(|line| shown.contains(&line.item) && !self.form.shown.has_date(line));
+        new.filter_map(|line| self.about_line(line, &self.texts.wait_date(line.expectation))).collect()
     }
 
-    fn new_dates(&self) -> impl Iterator<Item = Point> {
-        self.waits.new_dates(self.form).filter_map(|awaited| {
-            let line = self.cart.lines.iter().find(|line| line.item == awaited.item.to_string())?;
-            Some(Point {
-                rest: format!(": {}", self.texts.wait_date(awaited.expectation)),
-                ..Point::new("in-cart", &line.title)
-            })
-        })
+    fn about_line(&self, awaited: &AwaitedLine, text: &str) -> Option<Point> {
+        let line = self.cart.lines.iter().find(|line| line.item == awaited.item.to_string())?;
+        Some(Point { rest: format!(": {text}"), ..Point::new("in-cart", &line.title) })
     }
 
     fn new_price(&self) -> Option<Point> {
-        let (before, now) =
-            self.form.snapshot().total.zip(self.snapshot.total).filter(|(before, now)| before != now)?;
+        let (before, now) = self.form.shown.goods.zip(self.now.goods).filter(|(before, now)| before != now)?;
         let texts = self.texts.checkout();
         let copies = self.source.single_line().map_or(1, |line| u64::from(line.quantity.units()));
-        let price = |cents: u64| self.texts.money(cents / copies, self.currency);
+        let price = |total: Total| self.texts.money(total.cents() / copies, &self.offer.currency);
         let link = match self.source {
             Source::Cart => texts.previous_total(price(before)),
             Source::Book(_) | Source::Gift(_) => texts.previous_price(&self.cart.lines.first()?.title, price(before)),
@@ -182,23 +174,21 @@ impl Comparison<'_> {
     }
 
     fn new_payment(&self) -> Option<Point> {
-        let handover = self.form.handover(self.settings);
-        let label = payment_method::label(self.form.payment(self.settings), handover, self.texts);
-        self.form
-            .lacks_offered_payment(self.settings)
-            .then(|| Point::new("payment", self.texts.checkout().payment_changed(label)))
+        self.choices.payment.filter(|chosen| *chosen != self.offer.payment)?;
+        let label = payment_method::label(self.offer.payment, self.offer.handover(), self.texts);
+        Some(Point::new("payment", self.texts.checkout().payment_changed(label)))
     }
 
     /// Returns the answer to a code, unless the customer has seen it.
     fn new_code(&self) -> Option<Point> {
         let was_applied = !self.form.is_code_applied.is_empty();
-        let code = self.code.filter(|code| self.form.has_unchecked_code() || code.is_applied != was_applied)?;
+        let code = self.code.filter(|code| self.form.has_unchecked_code() || code.is_refused == was_applied)?;
         Some(Point::new("code", &code.answer))
     }
 
     /// Returns what has become of the gift cards, unless the customer has seen it.
     fn new_cards(&self) -> Vec<Point> {
-        if self.form.card_cents == self.summary.card_cents && !self.form.has_unchecked_card() {
+        if self.form.shown.card_share == self.now.card_share && self.card_refusals.is_empty() && !self.form.has_unchecked_card() {
             return Vec::new();
         }
         let rest = self.summary.rest.as_ref().map(|row| self.texts.gift_cards().new_rest(&row.amount));
@@ -206,11 +196,11 @@ impl Comparison<'_> {
     }
 
     fn has_other_total(&self) -> bool {
-        self.form.shown_total() != self.summary.total_cents
+        self.form.shown.total != self.now.total
     }
 
     fn total(&self) -> Point {
-        match self.summary.total_cents {
+        match self.now.total {
             Some(_) => Point::new("summary", self.texts.checkout().new_total(&self.summary.total.amount)),
             None => Point::new("summary", self.summary.caveat),
         }

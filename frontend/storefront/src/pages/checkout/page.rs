@@ -1,37 +1,35 @@
 //! Renders the checkout.
 
-use super::cards::{CardField, EnteredCards};
-use super::choices::{DeliveryChoice, PaymentChoice, ProviderState, collection_hint, payment_choices};
-use super::form::{CheckoutForm, OPEN};
+use super::cards::CardField;
+use super::choices::{DeliveryChoice, PaymentChoice, ProviderState, collection_hint, payment_choices, preselected};
+use super::form::CheckoutForm;
 use super::notice::{Comparison, Notice, Occasion};
+use super::source::Source;
 use super::summary::Summary;
-use super::waits::Waits;
-use super::{CheckoutVisit, Source, is_same_purchase};
+use super::visit::CheckoutVisit;
 use crate::pages::discount::{self, CodeField, EnteredCode};
-use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
+use crate::pages::line::{CartWords, MergeWords, Short};
 use crate::pages::obstacles::{Obstacles, limit_ahead};
+use crate::pages::small_print::{LegalNote, legal_notes, test_mode_note};
 use actix_web::HttpResponse;
 use askama::Template;
 use domain::Fulfilment;
 use domain::customer::{Handover, Payment};
 use domain::order::Order;
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use pricing::Contents;
 use public_api::v1::Cart;
-use settings::{Setting, ShopSettings, payment_method};
-use shop::Shop;
-use shop::buying::cart::CartSnapshot;
+use settings::{ShopSettings, payment_method};
+use shop::buying::checkout::{Choices, Offer, Shown};
 use shop::orders::payment_provider::Status;
 use shop::orders::progress::{prepaid_terms, waiting_terms};
-use text::{MarkedText, Texts};
+use text::Texts;
 use uuid::Uuid;
 use web::customer_form::ContactHints;
+use web::draft::Draft;
 use web::failure::PageResult;
 use web::field::{Control, Field};
 use web::form_error::Error;
 use web::form_fields::Fields;
-use web::page::{Frame, private_page};
-use web::payment_choice::online_obstacle;
+use web::page::{Frame, private_page, see_other};
 use web::rate_choice::RateChoice;
 use web::static_files::{CHECKOUT_SCRIPT_HREF, CHECKOUT_STYLE_HREF};
 use web::visitor;
@@ -61,7 +59,7 @@ struct CheckoutPage<'a> {
     is_delivery: bool,
     payments: Vec<PaymentChoice>,
     cart: CartWords,
-    waits: Waits,
+    offer: &'a Offer,
     /// Whether books that have to come first are paid at once.
     is_prepaid: bool,
     /// The label of the field for codes and cards; `None` in a shop that has neither.
@@ -75,20 +73,12 @@ struct CheckoutPage<'a> {
     /// What follows from a first or only order that has to wait for books.
     waiting_terms: Option<String>,
     summary: Summary,
-    /// What the form sends back of the summary: the lines and the total.
-    snapshot: CartSnapshot,
-    amount: String,
+    shown: Shown,
     legal: Vec<LegalNote>,
     /// Whether the total gets the focus, because the button that changed a line is gone.
     has_new_quantity: bool,
     /// Whether the form has the details of an earlier order, so that the customer can skip it.
     is_prefilled: bool,
-}
-
-/// A sentence with a link to one of the shop's legal pages.
-pub(in crate::pages) struct LegalNote {
-    pub(in crate::pages) href: String,
-    pub(in crate::pages) sentence: MarkedText,
 }
 
 /// The fields about the customer.
@@ -150,7 +140,7 @@ impl CustomerFields {
 
 impl CheckoutPage<'_> {
     fn needs_address(&self) -> bool {
-        self.summary.total_cents.is_some_and(|cents| self.frame.shop.needs_buyer_address(cents))
+        self.shown.total.is_some_and(|total| self.frame.shop.needs_buyer_address(total.cents()))
     }
 
     fn is_short(&self) -> bool {
@@ -164,10 +154,6 @@ impl CheckoutPage<'_> {
     const fn is_gift(&self) -> bool {
         matches!(self.source, Source::Gift(_))
     }
-
-    fn sign_in_href(&self) -> String {
-        format!("/sign-in?next={}", utf8_percent_encode(&self.source.href(), NON_ALPHANUMERIC))
-    }
 }
 
 impl CheckoutVisit<'_> {
@@ -179,59 +165,72 @@ impl CheckoutVisit<'_> {
         }
         if cart.lines.is_empty() {
             let has_tried_to_order = !occasion.status().is_success();
-            return Ok(self.redirect(if has_tried_to_order { "/cart?emptied=1" } else { "/cart" }));
+            return Ok(self.with_session(see_other(if has_tried_to_order { "/cart?emptied=1" } else { "/cart" })));
         }
-        let texts = visitor::texts(self.request);
-        let settings = &self.shop.settings.current();
-        let currency: &str = &self.shop.currency;
-        let lines = quote_lines(self.shop, &cart, &self.session.seen).await;
-        let words = self.words(&cart, &occasion).await;
-        let waits = Waits::new(self.shop, &cart, words.awaited_lines()).await?;
-        self.form.waits = waits.has_books_to_come();
-        let code = self.code(&cart, settings).await;
-        let lines = code.as_ref().and_then(EnteredCode::lines).or(lines.as_deref());
-        let contents = lines.map_or(Contents::OnlyBooks, Contents::from_lines);
-        let free_from = code.as_ref().and_then(|code| code.free_delivery_from);
-        let snapshot = CartSnapshot::from(&cart);
-        let parcel =
-            self.form.rate_choice(settings, contents, snapshot.total).map(|choice| RateChoice { free_from, ..choice });
-        let chosen_parcel = parcel.as_ref().filter(|_| self.form.is_delivery());
-        let from = visitor::address(self.request);
-        let cards = EnteredCards::check(self.shop, texts, &self.form, &waits.awaited, from, true).await;
-        let summary = Summary::new(settings, texts, currency, lines, &waits.later, chosen_parcel)
-            .with_discount(code.as_ref().and_then(|code| code.row(texts, currency)))
-            .with_cards(texts, currency, &cards.payment);
-        let parcels_cents = summary.parcels_cents();
-        let delivery = parcel.map(|choice| DeliveryChoice::new(&choice, texts, currency, &parcels_cents));
-        let obstacle = online_obstacle(self.shop, texts, summary.smallest_payment());
-        let provider = ProviderState {
-            obstacle: obstacle.as_deref(),
-            is_failing: matches!(self.shop.orders.payments.status(), Status::Failing(_)),
-            test_note: if settings.is_payment_test() { test_mode_note(self.shop, texts) } else { "" },
-        };
-        if occasion.status().is_success() {
-            self.form.preselect_payment(settings, provider.is_failing || obstacle.is_some());
+        let choices = self.choices(&cart, &occasion);
+        let lines = cart.offered_lines().unwrap_or_default();
+        let offer = self.shop.buying.checkout.offer(&lines, &choices, &self.session.seen).await;
+        let code = EnteredCode::from_offer(&self.form.code, &offer);
+        let response = Box::pin(self.render(&occasion, &cart, &choices, &offer, code.as_ref())).await;
+        let response = self.with_session(discount::remember(self.request, code.as_ref(), response));
+        // On arrival, the form may have the details of an earlier order, which the customer has not entered.
+        if matches!(occasion, Occasion::Arrival) {
+            return Ok(response);
         }
-        let Self { shop, source, form, .. } = &self;
+        let draft = Draft { cards: offer.cards.usable_codes(), ..self.draft() };
+        Ok(visitor::with_cookie(response, &self.draft_cookie(draft)))
+    }
 
-        let code_field = code.as_ref().map(|code| code.field(shop, texts, &cart));
+    fn choices(&self, cart: &Cart, occasion: &Occasion) -> Choices {
+        let lacking = occasion.shortfalls().iter().filter(|short| short.left.is_some());
+        Choices {
+            may_wait: cart.lines.iter().map(|line| line.item).filter(|_| self.source.may_wait()).collect(),
+            lacking: lacking.map(|short| short.item).collect(),
+            ..self.form.typed_choices(self.request, &self.shop.settings.current())
+        }
+    }
+
+    async fn render(
+        &self,
+        occasion: &Occasion,
+        cart: &Cart,
+        choices: &Choices,
+        offer: &Offer,
+        code: Option<&EnteredCode<'_>>,
+    ) -> HttpResponse {
+        let Self { shop, source, form, .. } = self;
+        let (texts, settings) = (visitor::texts(self.request), &*offer.settings);
+        let words = self.words(cart, offer, occasion).await;
+        let rates =
+            form.destination(settings).map(|destination| RateChoice { offer, destination, fields: form.rate_fields() });
+        let summary = Summary::new(offer, texts, rates.as_ref(), code.and_then(|code| code.row(texts)));
+        let mut shown = Shown::from_offer(offer);
+        shown.total = summary.total_to_agree;
+        let card_field = CardField::new(offer, texts, form.gift_card.trim(), shown.total.is_some());
+        let code = code.map(|code| code.field(shop, texts, cart));
+
+        let obstacle = offer.check_online_payment().err().and_then(|obstacle| obstacle.describe(texts, &offer.currency));
+        let provider = ProviderState {
+            obstacle: obstacle.as_ref().map(|(_, text)| text.as_str()),
+            is_failing: matches!(shop.orders.payments.status(), Status::Failing(_)),
+            test_note: if settings.is_payment_test() { test_mode_note(shop, texts) } else { "" },
+        };
+        let payment = if occasion.status().is_success() { preselected(offer, choices, provider) } else { offer.payment };
+        let is_prepaid = offer.is_prepaid(payment);
+
         let comparison = Comparison {
-            settings,
             texts,
-            currency,
             source,
             form,
+            choices,
+            offer,
+            now: &shown,
             cart: &words,
-            snapshot: &snapshot,
             summary: &summary,
-            waits: &waits,
-            code: code_field.as_ref(),
-            card_refusals: &cards.refusals,
+            code: code.as_ref(),
+            card_refusals: &card_field.refusals,
         };
-        let notice = comparison.notice(&occasion);
-        let handover = form.handover(settings);
-        let payment = form.payment(settings);
-        let is_prepaid = settings.is_prepaid(payment) && !waits.has_unconfirmed_lines();
+        let notice = comparison.notice(occasion);
         let joined = self.request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
         let page = CheckoutPage {
             frame: self.frame(notice.as_ref()),
@@ -240,41 +239,32 @@ impl CheckoutVisit<'_> {
             form,
             errors: occasion.errors(),
             token: shop.people.signer.form_token(&self.session),
-            key: self.next_key(&occasion),
+            key: self.next_key(occasion),
             notice,
             repeated_order: self.repeated_order().map(Order::page_path),
-            obstacles: self.obstacles(&cart, &occasion).await,
-            merge: joined.map(|joined| words.describe_merge(texts, &cart, joined)),
+            obstacles: self.obstacles(cart, occasion).await,
+            merge: joined.map(|joined| words.describe_merge(texts, cart, joined)),
             fields: CustomerFields::new(form, settings, texts, occasion.errors()),
             collection_hint: collection_hint(settings, texts),
-            delivery,
-            is_delivery: matches!(handover, Handover::Delivery),
-            payments: payment_choices(settings, texts, handover, payment, provider, &waits),
+            delivery: rates.map(|rates| DeliveryChoice::new(&rates, texts)),
+            is_delivery: offer.handover() == Handover::Delivery,
+            payments: payment_choices(offer, texts, payment, provider),
             payment: payment_method::form_value(payment),
             code_label: self.code_label(texts).await,
-            card_field: cards.into_field(texts, currency, summary.first_order_cents(), summary.two_orders.is_some()),
+            code,
+            card_field,
             is_prepaid,
-            two_orders: summary.describe_orders(texts, currency, &words, is_prepaid),
-            waiting_terms: describe_wait(settings, texts, &waits, payment, is_prepaid),
-            code: code_field,
+            two_orders: Summary::describe_orders(offer, texts, &words, is_prepaid),
+            waiting_terms: describe_wait(offer, texts, payment),
             cart: words,
-            waits,
-            amount: summary.total_cents.map_or_else(|| OPEN.into(), |cents| cents.to_string()),
+            offer,
             summary,
-            snapshot,
-            is_prefilled: matches!(occasion, Occasion::Arrival) && !form.customer.name.is_empty(),
+            shown,
+            is_prefilled: matches!(occasion, Occasion::Arrival) && form.is_from_earlier_order,
             legal: legal_notes(settings, texts),
             has_new_quantity: matches!(occasion, Occasion::QuantityChange),
         };
-        Ok(self.with_code_cookies(code.as_ref(), private_page(occasion.status(), &page)))
-    }
-
-    fn with_code_cookies(&self, code: Option<&EnteredCode>, response: HttpResponse) -> HttpResponse {
-        let mut response = discount::remember(self.request, code, response);
-        if !self.form.remove_card.is_empty() {
-            response = discount::remember_cards(self.request, "", response);
-        }
-        self.with_session(response)
+        private_page(occasion.status(), &page)
     }
 
     /// A code or a card that was entered stays in sight, also if the shop has just lost its last one.
@@ -282,11 +272,6 @@ impl CheckoutVisit<'_> {
         let CheckoutForm { code, gift_card, gift_cards, .. } = &self.form;
         let has_entry = [code, gift_card, gift_cards].iter().any(|text| !text.is_empty());
         discount::field_label(self.shop, texts).await.or(has_entry.then(|| texts.discounts().code()))
-    }
-
-    async fn code(&self, cart: &Cart, settings: &ShopSettings) -> Option<EnteredCode> {
-        let code = EnteredCode::check(self.shop, self.request, &self.form.code, cart, &self.session.seen).await?;
-        Some(code.with_destination(self.form.destination(settings).filter(|_| self.form.is_delivery()).as_ref()))
     }
 
     async fn obstacles(&self, cart: &Cart, occasion: &Occasion) -> Obstacles {
@@ -298,16 +283,9 @@ impl CheckoutVisit<'_> {
         Obstacles::new(self.shop, texts, limit, &self.orders).await
     }
 
-    async fn words(&self, cart: &Cart, occasion: &Occasion) -> CartWords {
+    async fn words(&self, cart: &Cart, offer: &Offer, occasion: &Occasion) -> CartWords {
         let texts = visitor::texts(self.request);
-        let mut words = CartWords::from_cart(
-            self.shop,
-            texts,
-            cart,
-            occasion.shortfalls(),
-            !matches!(self.source, Source::Gift(_)),
-        )
-        .await;
+        let mut words = CartWords::new(self.shop, texts, cart, offer, occasion.shortfalls(), self.source.may_wait()).await;
         // The usual sentence speaks of the cart.
         if self.source.single_line().is_some()
             && let Some(Short { text, instead: Some((left, _)) }) =
@@ -331,7 +309,7 @@ impl CheckoutVisit<'_> {
     /// Returns a recent order of the visitor that is this purchase, and is still in the shop. The browser's Back button leads here.
     fn repeated_order(&self) -> Option<&Order> {
         let is_open = |order: &Order| matches!(order.fulfilment(), Fulfilment::Placed | Fulfilment::Packed);
-        self.orders.iter().find(|order| is_open(order) && is_same_purchase(&self.source, order))
+        self.orders.iter().find(|order| is_open(order) && self.source.is_repeat_of(order))
     }
 
     /// Returns the key of the page's form. A single book keeps its key while it is the same purchase, because an earlier
@@ -347,40 +325,15 @@ impl CheckoutVisit<'_> {
     }
 }
 
-fn describe_wait(
-    settings: &ShopSettings,
-    texts: Texts,
-    waits: &Waits,
-    payment: Payment,
-    is_prepaid: bool,
-) -> Option<String> {
-    let gets_mails = settings.sender().is_some();
-    waits.is_first_order_waiting().then(|| {
-        if is_prepaid {
-            prepaid_terms(texts, gets_mails)
-        } else {
-            waiting_terms(settings, texts, payment, gets_mails, waits.needs_only_confirmation())
-        }
-    })
-}
-
-/// Returns how to pay in test mode.
-pub(in crate::pages) fn test_mode_note(shop: &Shop, texts: Texts) -> &'static str {
-    if shop.orders.payments.is_simulated() { texts.payments().simulation() } else { texts.payments().test_card() }
-}
-
-/// Returns the legal pages that the owner has written, each with the sentence around its link.
-pub(in crate::pages) fn legal_notes(settings: &ShopSettings, texts: Texts) -> Vec<LegalNote> {
-    let sentences = [
-        (Setting::Terms, texts.checkout().terms_apply()),
-        (Setting::Withdrawal, settings.withdrawal_wording(texts).checkout_note),
-        (Setting::Privacy, texts.checkout().see_privacy()),
-    ];
-    let written = sentences.into_iter().filter(|(page, _)| !settings.text(*page).is_empty());
-    let guarantee = settings.guarantee_notice(texts.language).map(|_| LegalNote {
-        href: "/shop/guarantee".into(),
-        sentence: MarkedText { before: "", marked: texts.duties().guarantee(), after: "." },
-    });
-    let notes = written.map(|(page, sentence)| LegalNote { href: format!("/shop/{}", page.name()), sentence });
-    notes.chain(guarantee).collect()
+/// Says what follows if the first or only order has to wait.
+fn describe_wait(offer: &Offer, texts: Texts, payment: Payment) -> Option<String> {
+    let (awaited, gets_mails) = (offer.first_awaited(), offer.settings.sender().is_some());
+    if awaited.is_empty() {
+        return None;
+    }
+    if offer.is_prepaid(payment) {
+        return Some(prepaid_terms(texts, gets_mails));
+    }
+    let needs_only_confirmation = awaited.iter().all(|line| line.expectation.is_unconfirmed());
+    Some(waiting_terms(&offer.settings, texts, payment, gets_mails, needs_only_confirmation))
 }

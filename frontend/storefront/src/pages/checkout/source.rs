@@ -3,8 +3,10 @@
 use crate::pages::cart::load_cart;
 use crate::pages::list::linked;
 use actix_web::HttpRequest;
+use domain::order::Order;
 use domain::sale::Line;
 use domain::{ItemId, Problem, Quantity};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use public_api::v1::{Book, Cart, CartLine};
 use serde::Deserialize;
 use serve::input::parse_pairs;
@@ -72,6 +74,31 @@ impl Source {
             Self::Book(line) => format!("/books/{}", line.item),
             Self::Gift(gift) => format!("/lists/{}", gift.link),
         }
+    }
+
+    /// Returns the address of the page to sign in, which leads back to its checkout.
+    pub(super) fn sign_in_href(&self) -> String {
+        format!("/sign-in?next={}", utf8_percent_encode(&self.href(), NON_ALPHANUMERIC))
+    }
+
+    /// Whether its books can wait for copies. A gift is for a certain day.
+    pub(super) const fn may_wait(&self) -> bool {
+        !matches!(self, Self::Gift(_))
+    }
+
+    /// Returns what a draft of its checkout is for. The address for a gift must not fill in the buyer's own order.
+    pub(super) fn draft_subject(&self) -> String {
+        match self {
+            Self::Cart | Self::Book(_) => String::new(),
+            Self::Gift(gift) => gift.list.to_string(),
+        }
+    }
+
+    /// Whether its checkout would only repeat this order, as after the browser's Back button on the payment page. A cart is empty by
+    /// then, and its page offers the order.
+    pub(super) fn is_repeat_of(&self, order: &Order) -> bool {
+        let lines = order.open_lines().map(|line| (line.item, line.quantity));
+        matches!(self, Self::Book(line) if lines.eq([(line.item, line.quantity)]))
     }
 
     /// Returns the label of the link to its [`origin`](Self::origin).

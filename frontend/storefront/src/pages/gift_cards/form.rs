@@ -2,9 +2,8 @@
 
 use domain::Money;
 use domain::customer::{Customer, Handover, Payment};
-use pricing::Contents;
 use serde::Deserialize;
-use settings::{Recipient, ShopSettings, payment_method};
+use settings::{ShopSettings, payment_method};
 use shop::Shop;
 use text::Texts;
 use text::typed_amounts::parse_amount;
@@ -13,7 +12,6 @@ use web::customer_form::CustomerForm;
 use web::field::{Control, Field};
 use web::form_error::Error;
 use web::form_fields::{FieldReader, Fields};
-use web::payment_choice::online_obstacle;
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -77,7 +75,7 @@ impl CardForm {
         shop: &Shop,
         settings: &ShopSettings,
         texts: Texts,
-    ) -> Result<(Money, Recipient), Vec<Error>> {
+    ) -> Result<(Money, Customer), Vec<Error>> {
         let words = texts.gift_cards();
         if !settings.sells_gift_cards() {
             return Err(vec![Error::in_field("", words.sold_in_shop())]);
@@ -88,19 +86,13 @@ impl CardForm {
         let gift_message = reader.paragraphs("message", words.message(), &self.message);
         let customer = self.customer().read(Handover::Collection, &mut reader);
         let payment = payment_method::from_form_value(&self.payment);
-        let payment = payment.filter(|payment| settings.gift_card_methods().contains(payment));
-        let cents = amount.map(|amount| amount.cents().into());
-        match payment.map(|payment| online_obstacle(shop, texts, cents).filter(|_| payment.is_online())) {
-            None => reader.refuse("payment", words.payment_changed()),
-            Some(Some(obstacle)) => reader.refuse("payment", obstacle),
-            Some(None) => (),
+        if payment.is_none() {
+            reader.refuse("payment", words.payment_changed());
         }
         let (Some(amount), Some(customer), true) = (amount, customer, reader.errors.is_empty()) else {
             return Err(reader.errors);
         };
-        let customer = Customer { delivery_name, gift_message, payment, ..customer };
-        let recipient = settings.recipient(customer, Contents::OnlyBooks, texts.language, &shop.currency);
-        Ok((amount, recipient.map_err(|_| vec![Error::in_field("payment", words.payment_changed())])?))
+        Ok((amount, Customer { delivery_name, gift_message, payment, ..customer }))
     }
 
     fn has_typed_amount(&self) -> bool {

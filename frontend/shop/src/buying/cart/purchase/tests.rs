@@ -52,11 +52,11 @@ fn receipt(id: OrderId, basket: &Basket) -> Receipt {
 }
 
 impl Desk {
-    fn look(&self, order: OrderId) -> Result<Receipt, OrderLookupError> {
+    fn look(&self, order: OrderId) -> Result<Option<Receipt>, PurchaseError> {
         if self.silent || self.away || self.forgetful {
-            return Err(OrderLookupError::Unreachable);
+            return Err(PurchaseError::Unreachable("away".into()));
         }
-        self.orders.get(&order).map(|basket| receipt(order, basket)).ok_or(OrderLookupError::Unknown)
+        Ok(self.orders.get(&order).map(|basket| receipt(order, basket)))
     }
 
     fn buy(&mut self, order: OrderId, basket: &Basket) -> Result<Receipt, PurchaseError> {
@@ -82,7 +82,7 @@ struct Gateway {
     /// What the customer says they saw.
     sees: Option<Basket>,
     step: Option<CheckoutStep>,
-    done: Option<Result<Receipt, Stopped>>,
+    done: Option<Result<Receipt, CartStop>>,
 }
 
 impl Gateway {
@@ -95,13 +95,15 @@ impl Gateway {
     }
 
     fn who_sees(sees: Option<Basket>, cart: &str, actor: u128, called: &str) -> Self {
-        let (purchase, step) = CartCheckout::begin(example::cart_orders(cart), key(called), sees.is_some());
+        let (purchase, step) = CartCheckout::begin(example::cart_orders(cart), key(called));
         Self { author: example::author(actor), purchase, sees, step: Some(step), done: None }
     }
 
     /// Executes one step completely.
     fn go(&mut self, cart: &mut CounterMap, desk: &mut Desk) {
         let Some(step) = self.step.take() else { return };
+        // A buyer who accepts any basket answers at once.
+        let is_comparison = matches!(step, CheckoutStep::Compare(_));
         let next = match step {
             CheckoutStep::Decide => {
                 let before = cart.clone();
@@ -110,7 +112,7 @@ impl Gateway {
                 next
             }
             CheckoutStep::Compare(basket) => {
-                let is_as_seen = self.sees.as_ref() == Some(&basket);
+                let is_as_seen = self.sees.as_ref().is_none_or(|seen| *seen == basket);
                 self.purchase.compared(basket, is_as_seen)
             }
             CheckoutStep::LoadOrder(order) => self.purchase.handle_loaded_order(desk.look(order)),
@@ -128,7 +130,11 @@ impl Gateway {
                 return;
             }
         };
+        let goes_on = is_comparison || matches!(next, CheckoutStep::Compare(_));
         self.step = Some(next);
+        if goes_on && self.sees.is_none() {
+            self.go(cart, desk);
+        }
     }
 }
 
@@ -139,7 +145,7 @@ fn checkout(
     actor: u128,
     called: &str,
     steps: usize,
-) -> Option<Result<Basket, Stopped>> {
+) -> Option<Result<Basket, CartStop>> {
     let mut gateway = Gateway::begin(actor, called);
     for _ in 0..steps {
         gateway.go(cart, desk);
@@ -193,7 +199,7 @@ fn a_checkout_buys_the_cart_and_its_key_returns_the_same_order_ever_after() {
     assert_eq!(checkout(&mut cart, &mut desk, 11, "k", TO_THE_END), Some(Ok(whole)));
     assert_eq!(in_it(&cart), counts(&[(7, 1)]), "the answer to an old question buys nothing");
     assert_eq!(checkout(&mut cart, &mut desk, 12, "l", TO_THE_END), Some(Ok(basket_of(&[(7, 1)]))));
-    assert_eq!(checkout(&mut cart, &mut desk, 13, "m", TO_THE_END), Some(Err(Stopped::Empty)));
+    assert_eq!(checkout(&mut cart, &mut desk, 13, "m", TO_THE_END), Some(Err(CartStop::Empty)));
     assert_eq!(desk.orders.len(), 2);
 }
 
@@ -258,7 +264,7 @@ fn a_guests_unfinished_checkout_buys_once_after_the_cart_is_merged_into_a_member
         for (number, called) in ["l", "m", "n"].into_iter().enumerate() {
             let actor = 11 + number as u128;
             let bought = checkout(&mut members, &mut desk, actor, called, TO_THE_END).expect("an end");
-            assert_matches!(bought, Ok(_) | Err(Stopped::Empty));
+            assert_matches!(bought, Ok(_) | Err(CartStop::Empty));
             // The guest's cart may be settled later and merged again.
             if let Ok(receipt) = desk.look(of.slot(1).order) {
                 CartOrders::settle(&mut guests, example::author(6), &of.slot(1), &receipt.order.lines)
@@ -290,7 +296,7 @@ fn books_removed_after_an_unfinished_checkout_are_not_bought_anew() {
         }
         for (number, called) in ["l", "m"].into_iter().enumerate() {
             let bought = checkout(&mut members, &mut desk, 11 + number as u128, called, TO_THE_END).expect("an end");
-            assert_matches!(bought, Ok(_) | Err(Stopped::Empty));
+            assert_matches!(bought, Ok(_) | Err(CartStop::Empty));
         }
         let expected: &[(u32, u32)] = if was_bought { &[(1, 2), (3, 1)] } else { &[(1, 2)] };
         assert_eq!(desk.orders.values().collect::<Vec<_>>(), [&basket_of(expected)], "died after {died_after}");
@@ -302,7 +308,7 @@ fn books_removed_after_an_unfinished_checkout_are_not_bought_anew() {
 fn two_at_once(
     carts: &[CounterMap; 2],
     shared: bool,
-    check: impl Fn(&CounterMap, &Desk, [Result<Basket, Stopped>; 2]),
+    check: impl Fn(&CounterMap, &Desk, [Result<Basket, CartStop>; 2]),
 ) {
     for order in 0_u32..1 << 14 {
         let mut seen = carts.clone();
@@ -324,7 +330,7 @@ fn two_at_once(
 fn a_sold_out_book_ends_the_attempt_and_the_cart_can_be_corrected() {
     let (mut cart, mut desk) = (filled(&[(1, 2), (5, 1)]), Desk { gone: vec![5], ..Desk::default() });
     let refused = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END).expect("an end");
-    assert_matches!(refused, Err(Stopped::Purchase(PurchaseError::Refused(_))));
+    assert_matches!(refused, Err(CartStop::Purchase(PurchaseError::Refused(_))));
     assert!(!example::cart_orders("c").is_open(&cart) && desk.orders.is_empty());
     put(&mut cart, 5, -1);
     put(&mut cart, 7, 1);
@@ -339,7 +345,7 @@ fn an_attempt_that_can_not_be_finished_is_replaced_by_the_current_cart() {
     desk.gone = vec![5];
     put(&mut cart, 7, 1);
     let refused = checkout(&mut cart, &mut desk, 11, "l", TO_THE_END).expect("an end");
-    assert_matches!(refused, Err(Stopped::Purchase(_)), "what is in the cart now falls short too: {refused:?}");
+    assert_matches!(refused, Err(CartStop::Purchase(_)), "what is in the cart now falls short too: {refused:?}");
     put(&mut cart, 5, -1);
     assert_eq!(checkout(&mut cart, &mut desk, 12, "m", TO_THE_END), Some(Ok(basket_of(&[(1, 2), (7, 1)]))));
     assert_eq!(in_it(&cart), counts(&[]));
@@ -349,9 +355,9 @@ fn an_attempt_that_can_not_be_finished_is_replaced_by_the_current_cart() {
 fn while_the_result_of_an_attempt_is_unknown_nothing_else_is_bought() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk { silent: true, ..Desk::default() });
     let unsure = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END);
-    assert_matches!(unsure, Some(Err(Stopped::Purchase(PurchaseError::Uncertain(_)))));
+    assert_matches!(unsure, Some(Err(CartStop::Purchase(PurchaseError::Uncertain(_)))));
     put(&mut cart, 7, 1);
-    assert_eq!(checkout(&mut cart, &mut desk, 10, "l", TO_THE_END), Some(Err(Stopped::Unsure)));
+    assert_eq!(checkout(&mut cart, &mut desk, 10, "l", TO_THE_END), Some(Err(CartStop::Unsure)));
     desk.silent = false;
     assert_eq!(checkout(&mut cart, &mut desk, 10, "l", TO_THE_END), Some(Ok(basket_of(&[(1, 2)]))));
     assert_eq!((desk.orders.len(), in_it(&cart)), (1, counts(&[(7, 1)])));
@@ -361,7 +367,7 @@ fn while_the_result_of_an_attempt_is_unknown_nothing_else_is_bought() {
 fn a_shop_that_can_not_be_reached_leaves_no_attempt_behind() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk { away: true, ..Desk::default() });
     let refused = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END);
-    assert_matches!(refused, Some(Err(Stopped::Purchase(PurchaseError::Unreachable(_)))));
+    assert_matches!(refused, Some(Err(CartStop::Purchase(PurchaseError::Unreachable(_)))));
     assert!(!example::cart_orders("c").is_open(&cart));
     // An attempt whose purchase may have succeeded stays open.
     desk = Desk { silent: true, ..Desk::default() };
@@ -375,7 +381,7 @@ fn a_shop_that_can_not_be_reached_leaves_no_attempt_behind() {
 fn a_cart_that_holds_too_much_says_so_and_buys_nothing() {
     let (mut cart, mut desk) = (filled(&[(1, 101)]), Desk::default());
     let refused = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END);
-    assert_matches!(refused, Some(Err(Stopped::TooMuch(_))));
+    assert_matches!(refused, Some(Err(CartStop::Cart(CartError::TooMuch(_)))));
     assert!(desk.orders.is_empty());
 }
 
@@ -389,7 +395,7 @@ mod slow {
         two_at_once(&[cart.clone(), CounterMap::new()], true, |cart, desk, results| {
             let whole = basket_of(&[(1, 2), (3, 1)]);
             assert!(
-                results.iter().all(|results| *results == Ok(whole.clone()) || *results == Err(Stopped::Empty)),
+                results.iter().all(|results| *results == Ok(whole.clone()) || *results == Err(CartStop::Empty)),
                 "{results:?}"
             );
             assert_eq!((desk.orders.len(), in_it(cart)), (1, counts(&[])));

@@ -14,7 +14,7 @@ fn seen() -> Basket {
 
 impl Gateway {
     /// Executes all steps and returns the result.
-    fn ends(mut self, cart: &mut CounterMap, desk: &mut Desk) -> Result<Basket, Stopped> {
+    fn ends(mut self, cart: &mut CounterMap, desk: &mut Desk) -> Result<Basket, CartStop> {
         for _ in 0..TO_THE_END {
             self.go(cart, desk);
         }
@@ -28,18 +28,18 @@ fn unseen_books_are_not_bought_and_an_old_key_replays() {
     assert_eq!(begins_checkout("k", 10).ends(&mut cart, &mut desk), Ok(seen()));
     put(&mut cart, 3, 1);
     assert_eq!(begins_checkout("k", 11).ends(&mut cart, &mut desk), Ok(seen()));
-    assert_eq!(begins_checkout("l", 12).ends(&mut cart, &mut desk), Err(Stopped::NotAsSeen));
+    assert_eq!(begins_checkout("l", 12).ends(&mut cart, &mut desk), Err(CartStop::NotAccepted));
     assert_eq!((in_it(&cart), desk.orders.len()), (counts(&[(3, 1)]), 1));
 }
 
 #[test]
 fn a_retry_after_a_failure_does_not_buy_a_cart_that_has_changed() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk { away: true, ..Desk::default() });
-    assert_matches!(begins_checkout("k", 10).ends(&mut cart, &mut desk), Err(Stopped::Unsure | Stopped::Purchase(_)));
+    assert_matches!(begins_checkout("k", 10).ends(&mut cart, &mut desk), Err(CartStop::Unsure | CartStop::Purchase(_)));
     put(&mut cart, 1, -2);
     put(&mut cart, 3, 1);
     desk.away = false;
-    assert_eq!(begins_checkout("k", 11).ends(&mut cart, &mut desk), Err(Stopped::NotAsSeen));
+    assert_eq!(begins_checkout("k", 11).ends(&mut cart, &mut desk), Err(CartStop::NotAccepted));
     assert_eq!(checkout(&mut cart, &mut desk, 12, "l", TO_THE_END), Some(Ok(basket_of(&[(3, 1)]))));
 }
 
@@ -59,7 +59,7 @@ fn an_earlier_attempt_is_finished_only_if_the_customer_saw_the_whole_cart() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk::default());
     Gateway::begin(9, "j").go(&mut cart, &mut desk);
     put(&mut cart, 3, 1);
-    assert_eq!(begins_checkout("k", 10).ends(&mut cart, &mut desk), Err(Stopped::NotAsSeen));
+    assert_eq!(begins_checkout("k", 10).ends(&mut cart, &mut desk), Err(CartStop::NotAccepted));
     assert_eq!(desk.orders.len(), 0);
 }
 

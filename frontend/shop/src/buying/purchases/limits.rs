@@ -1,36 +1,36 @@
 //! Applies the limits of a public shop to a purchase. Here its basket is final, so a cart that grows meanwhile is counted in full.
 
-use super::{Checkout, OVER_LIMIT, PurchaseError};
+use super::{PurchaseError, Purchases};
 use domain::VisitorLimit;
 use domain::account::Email;
 use domain::order::{Purchase, Receipt};
 use session::Seen;
 use session::rate_limiter::Address;
-use tier_clients::orders::OrderLookupError;
 
-impl Checkout {
+impl Purchases {
     /// Buys, unless that exceeds the limits of the visitor at the address `from`, or of the mailbox.
-    pub(super) async fn execute_within_limits(
+    pub(crate) async fn send_within_limits(
         &self,
         purchase: Purchase,
         from: Option<Address>,
         email: Option<&Email>,
         seen: &mut Seen,
     ) -> Result<Receipt, PurchaseError> {
-        let Some(from) = from else { return self.execute(purchase, seen).await };
-        let entry = match Box::pin(self.limits.take_order(from, email, purchase.order, copies(&purchase))).await {
+        let Some(from) = from else { return self.send(purchase, seen).await };
+        let limits = &self.service.visitor_limits;
+        let entry = match Box::pin(limits.take_order(from, email, purchase.order, copies(&purchase))).await {
             Ok(entry) => entry,
             Err(limit) => return Box::pin(self.repeat_or_refuse(purchase, limit, seen)).await,
         };
         let buyer = purchase.buyer.clone();
-        let outcome = self.execute(purchase, seen).await;
+        let outcome = self.send(purchase, seen).await;
         let may_exist = match &outcome {
             // A gift may be another visitor's.
             Ok(receipt) => receipt.order.buyer == buyer,
             Err(PurchaseError::Uncertain(_)) => true,
             Err(PurchaseError::Refused(_) | PurchaseError::Unreachable(_) | PurchaseError::OverLimit(_)) => false,
         };
-        self.limits.finish_order(entry, may_exist);
+        limits.finish_order(entry, may_exist);
         outcome
     }
 
@@ -41,15 +41,13 @@ impl Checkout {
         limit: VisitorLimit,
         seen: &mut Seen,
     ) -> Result<Receipt, PurchaseError> {
-        let error = match self.orders.order(purchase.order).await {
-            Ok(_) => return self.execute(purchase, seen).await,
-            Err(error @ OrderLookupError::Unreachable) => PurchaseError::Unreachable(error.to_string()),
-            Err(OrderLookupError::Unknown) => {
-                metrics::counter!("frontend_buys_total", "outcome" => OVER_LIMIT).increment(1);
-                PurchaseError::OverLimit(limit)
-            }
+        let error = match self.find(purchase.order).await {
+            Ok(Some(_)) => return self.send(purchase, seen).await,
+            Ok(None) => PurchaseError::OverLimit(limit),
+            Err(error) => error,
         };
-        Err(self.orders.unsent_purchase_error(purchase.order, error))
+        self.counters.record(Some(&error));
+        Err(self.doubt(purchase.order).unwrap_or(error))
     }
 }
 
