@@ -314,7 +314,7 @@ fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, system: &Data<System>) 
             .configure(|config| endpoint::register(config, page_endpoints(), |resource| resource))
             .configure(|config| endpoint::register(config, system.demo_endpoints(), |resource| resource))
             .default_service(to(pages::unknown))
-            .wrap(from_fn(desk::as_desk_pages))
+            .wrap(from_fn(desk_frame::as_desk_pages))
             .wrap(from_fn(as_pages))
             .wrap(headers::for_pages())
             .wrap(from_fn(headers::add_hsts))
@@ -328,6 +328,7 @@ fn page_endpoints() -> Vec<Endpoint> {
         feeds::endpoints(),
         pages::endpoints(),
         desk::endpoints(),
+        desk_frame::endpoints(),
         desk_office::endpoints(),
         desk_system::endpoints(),
     ]

@@ -74,7 +74,7 @@ async fn advance(
         )),
         Some(StepObstacle::Warning(Warning::AddressErased | Warning::TestPayment)) | None => {
             // A repetition succeeds, whatever the customer has done since.
-            let step = StaffStep { shown_copies: step.shown_copies.filter(|_| from != to), ..step };
+            let step = StaffStep { shown: step.shown.filter(|_| from != to), ..step };
             match to {
                 Shipped => shop.orders.ship_order(step, tracking).await,
                 Placed | Packed | Cancelled => shop.orders.advance_order(step, to).await,
@@ -107,7 +107,7 @@ pub(super) async fn document(ReaderToken(shop): ReaderToken, path: Path<(String,
 pub(super) async fn pack(SellerToken(shop, by): SellerToken, number: Path<String>, body: Bytes) -> ApiResult {
     let Packing { copies } = optional(&body)?;
     let order = load(&shop, &number).await?;
-    let step = StaffStep { shown_copies: copies, ..StaffStep::new(&order, &by) };
+    let step = StaffStep::from_copies(&order, copies, &by);
     changed(&shop, advance(&shop, step, Fulfilment::Packed, None).await).await
 }
 
@@ -116,7 +116,7 @@ pub(super) async fn ship(SellerToken(shop, by): SellerToken, number: Path<String
     let tracking = tracking(&shipment)?;
     let order = load(&shop, &number).await?;
     let new_tracking = tracking.filter(|tracking| order.tracking() != Some(tracking));
-    let step = StaffStep { shown_copies: shipment.copies, ..StaffStep::new(&order, &by) };
+    let step = StaffStep::from_copies(&order, shipment.copies, &by);
     changed(&shop, advance(&shop, step, Fulfilment::Shipped, new_tracking).await).await
 }
 

@@ -4,7 +4,7 @@ use super::docs::{choice, managing, text};
 use crate::ApiResult;
 use actix_web::HttpRequest;
 use actix_web::web::Path;
-use desk::reports::files;
+use desk_frame::reports;
 use domain::ProblemKind;
 use serve::endpoint::{Endpoint, at};
 use web::bearer::ManagerToken;
@@ -15,7 +15,7 @@ pub(super) fn endpoint() -> Endpoint {
 }
 
 async fn download(ManagerToken(shop, _): ManagerToken, file: Path<String>, request: HttpRequest) -> ApiResult {
-    Ok(files::respond(shop, &file, &request, ::text::ENGLISH).await?)
+    Ok(reports::respond(shop, &file, &request, ::text::ENGLISH).await?)
 }
 
 fn describe() -> Described {
@@ -26,7 +26,7 @@ fn describe() -> Described {
          and `till-books.csv` always show today.",
     )
     .takes([
-        part("file", choice(&files::NAMES), "The report.", "takings.csv"),
+        part("file", choice(&reports::NAMES), "The report.", "takings.csv"),
         query("from", false, text(), "The first day, in the shop's time zone. The default is 29 days ago.", "2027-01-01"),
         query("to", false, text(), "The last day. The default is today.", "2027-01-31"),
         query("separator", false, choice(&["comma", "semicolon"]), "With `semicolon`, numbers have decimal commas.", "comma"),

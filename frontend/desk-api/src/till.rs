@@ -9,10 +9,10 @@ use actix_web::error::PayloadError;
 use actix_web::web::{Bytes, block};
 use book_files::plain_table::{ColumnValue, Meaning, RowAnswers, RowFilter};
 use book_files::till_file::{DateOrder, TillColumns, TillTable, parse_moment};
-use desk::till::{MAX_FILE_BYTES, wording};
-use desk::upload::rows::{describe_value, left_out};
+use desk_frame::till;
+use desk_frame::upload::rows::{describe_value, left_out};
 use domain::calendar::Zone;
-use domain::till::TillLine;
+use domain::till::{MAX_FILE_BYTES, TillLine};
 use domain::{Problem, ProblemKind};
 use serde::{Deserialize, Serialize};
 use serve::clock;
@@ -166,12 +166,12 @@ fn question(zone: &Zone, line: &TillLine, outcome: &LineOutcome) -> Option<TillQ
         |doubt| {
             format!(
                 "{} {}",
-                wording::heading(ENGLISH, Some(doubt)),
-                wording::explain(ENGLISH, zone, line, doubt, &wording::Customers::new())
+                till::heading(ENGLISH, Some(doubt)),
+                till::explain(ENGLISH, zone, line, doubt, &till::Customers::new())
             )
         },
     );
-    Some(TillQuestion { receipt: line.receipt.clone(), article: wording::article(line).into(), reason })
+    Some(TillQuestion { receipt: line.receipt.clone(), article: till::article(line).into(), reason })
 }
 
 async fn import(
@@ -195,7 +195,7 @@ async fn import(
     let choices = query.choices(&zone)?;
     let has_answers = !choices.rows.by_text.is_empty();
     let table =
-        block(move || TillTable::read(&body, country).map_err(|error| wording::table_error(ENGLISH, &error))).await;
+        block(move || TillTable::read(&body, country).map_err(|error| till::table_error(ENGLISH, &error))).await;
     let table =
         table.unwrap_or_else(|error| Err(error.to_string())).map_err(|detail| Problem::invalid("file", detail))?;
     let file = till.read(&table, choices).await?.map_err(|what| unclear(&table, what))?;
@@ -212,7 +212,7 @@ async fn import(
     };
     let Tally { sales, postponed, other_goods, known, early, .. } = Tally::default().with(&outcomes);
     let lines = file.lines.iter().skip(start).zip(&outcomes);
-    let bad_row = |(row, fault): &(u64, _)| TillBadRow { row: *row, reason: wording::row_fault(ENGLISH, fault) };
+    let bad_row = |(row, fault): &(u64, _)| TillBadRow { row: *row, reason: till::row_fault(ENGLISH, fault) };
     let body = TillImport {
         lines: file.lines.len(),
         sales,

@@ -6,8 +6,8 @@ pub(crate) mod logo;
 mod page;
 
 use actix_web::http::StatusCode;
-use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::PageResult;
+use desk_frame::access::{Administrator, AdministratorForm, Desk};
+use desk_frame::page::PageResult;
 use domain::{Problem, ProblemKind};
 use page::{Part, View};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};

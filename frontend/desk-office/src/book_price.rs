@@ -1,6 +1,6 @@
 //! The price and the tax class of a book, as the desk's forms show and read them.
 
-pub(super) use desk::setup::tax_class_name;
+pub(super) use desk_frame::setup::tax_class_name;
 use domain::Money;
 use domain::money::has_decimals;
 use domain::tax::TaxClass;
@@ -24,7 +24,7 @@ pub(crate) fn missing_rate(settings: &ShopSettings, texts: Texts, class: &TaxCla
 #[cfg(test)]
 mod tests {
     use super::*;
-    use desk::price::parse_price;
+    use desk_frame::price::parse_price;
     use text::ENGLISH;
 
     #[test]

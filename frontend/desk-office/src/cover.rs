@@ -4,9 +4,9 @@
 
 use crate::books::refused;
 use actix_web::web::Path;
-use desk::access::AdministratorUpload;
-use desk::page::PageResult;
-use desk::upload::{MultipartError, Upload, UploadRules};
+use desk_frame::access::{AdministratorUpload, UploadRules};
+use desk_frame::page::PageResult;
+use desk_frame::upload::{MultipartError, Upload};
 use domain::{Cover, Problem, ProblemKind};
 use futures::StreamExt as _;
 use std::time::Duration;

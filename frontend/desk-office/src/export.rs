@@ -2,9 +2,9 @@
 
 use actix_web::web::Bytes;
 use book_files::ExportOptions;
-use desk::access::Administrator;
-use desk::csv;
-use desk::page::PageResult;
+use desk_frame::access::Administrator;
+use desk_frame::csv;
+use desk_frame::page::PageResult;
 use domain::csv::Dialect;
 use futures::{StreamExt, stream};
 use serde::Deserialize;

@@ -1,5 +1,4 @@
-//! The desk's pages about the shop itself: books, imports, its own pages, the record of changes, settings and staff. The crate [`desk`] has
-//! their frame and sessions.
+//! The desk's pages about the shop itself: books, imports, its own pages, the record of changes, settings and staff.
 
 mod appearance;
 mod book_form;
@@ -25,6 +24,3 @@ mod staff;
 mod upload;
 
 pub use routes::endpoints;
-
-// Templates name it.
-use desk::icons;

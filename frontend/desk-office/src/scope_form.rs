@@ -1,6 +1,6 @@
 //! The field "Applies to" of a discount code or a sale: everything, a category, or the books on a page.
 
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use domain::topic;
 use pricing::Scope;
 use web::field::{Choice, ChoiceGroup};

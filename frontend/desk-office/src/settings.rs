@@ -24,8 +24,8 @@ pub(crate) mod zip_table;
 
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::{Notice, PageResult};
+use desk_frame::access::{Administrator, AdministratorForm, Desk};
+use desk_frame::page::{Notice, PageResult};
 use domain::Problem;
 use page::{Entries, SettingsPage};
 use settings::stripe_key::can_mean;

@@ -3,8 +3,8 @@
 //! The fields before the file are its options.
 
 use actix_web::http::header::CONTENT_LENGTH;
-use desk::access::Desk;
-use desk::upload::{Field, MultipartError, Upload, UploadRules};
+use desk_frame::access::{Desk, UploadRules};
+use desk_frame::upload::{Field, MultipartError, Upload};
 use domain::{Problem, ProblemKind};
 use futures::TryStreamExt as _;
 use shop::books::imports::Sending;

@@ -3,8 +3,8 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
+use desk_frame::access::{Administrator, AdministratorForm, Desk};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use operations::alarms::{Description, Overview, PAGE, Receiver, Receivers};
 use serde::Deserialize;
 use serve::clock::ClockJump;

@@ -8,8 +8,8 @@ use crate::replicas::fleet;
 use actix_web::HttpRequest;
 use actix_web::web::Data;
 use config::{Host, Member, Paths, ReplicaName};
-use desk::access::AdministratorForm;
-use desk::page::PageResult;
+use desk_frame::access::AdministratorForm;
+use desk_frame::page::PageResult;
 use domain::{Problem, ProblemKind};
 use launch::Program;
 use serde::Deserialize;
@@ -47,8 +47,8 @@ impl Demo {
 pub(crate) fn endpoints() -> Vec<Endpoint> {
     vec![
         serve::endpoint::page_at(SIGN_IN_PATH).get(sign_in),
-        desk::endpoint::page_at("/desk/demo/replicas").post(control_replica).into(),
-        desk::endpoint::page_at("/desk/demo/traffic").post(switch_traffic).into(),
+        desk_frame::endpoint::page_at("/desk/demo/replicas").post(control_replica).into(),
+        desk_frame::endpoint::page_at("/desk/demo/traffic").post(switch_traffic).into(),
     ]
 }
 
@@ -58,7 +58,7 @@ struct SignInQuery {
 }
 
 async fn sign_in(system: Data<System>, request: HttpRequest, Query(query): Query<SignInQuery>) -> PageResult {
-    Ok(desk::sign_in::enter_with_token(&system.shop, &request, "Demo", &query.token, "/desk"))
+    Ok(desk_frame::sign_in::enter_with_token(&system.shop, &request, "Demo", &query.token, "/desk"))
 }
 
 /// The button that was pressed, with the name of its replica.

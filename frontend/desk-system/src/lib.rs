@@ -16,7 +16,7 @@ pub use demo::{Demo, SIGN_IN_PATH as DEMO_SIGN_IN_PATH};
 pub use routes::endpoints;
 
 use actix_web::web::Data;
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use events::{Event, EventLog, Purchases, Sighting};
 use parking_lot::{Mutex, MutexGuard};
 use serve::endpoint::Endpoint;

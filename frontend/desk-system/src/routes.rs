@@ -1,7 +1,7 @@
 //! The routes of the System pages.
 
 use crate::{alarms, overview, replicas};
-use desk::endpoint::page_at;
+use desk_frame::endpoint::page_at;
 use serve::endpoint::Endpoint;
 
 /// Returns the routes. They need [`shop::Shop`], [`operations::Operations`] and [`System`](crate::System) as application data.

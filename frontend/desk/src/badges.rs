@@ -1,7 +1,7 @@
 //! `/desk/badges`: the numbers in the desk's menu. A script loads them, so that no page waits for the order tier.
 
-use crate::access::Seller;
 use actix_web::HttpResponse;
+use desk_frame::access::Seller;
 use shop::order_reader::listing::Tab;
 use web::page::no_store;
 

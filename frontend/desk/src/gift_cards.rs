@@ -4,12 +4,11 @@
 
 pub(crate) mod card;
 pub(crate) mod import;
-pub(crate) mod report;
 pub(crate) mod wording;
 
-use crate::access::{Desk, Seller, SellerForm, needs_administrator};
-use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use askama::Template;
+use desk_frame::access::{Desk, Seller, SellerForm, needs_administrator};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceId, CardOrigin};
 use domain::gift_card::{CardCode, CodeEnding};

@@ -1,25 +1,23 @@
 //! `/desk/reports`: the sales of one period, the way from them to the money and the invoices, and its files.
 
-mod archive;
 pub(crate) mod chart;
+mod discounts;
 mod figures;
-pub mod files;
-pub(crate) mod period;
 pub(crate) mod sellers;
-pub(crate) mod stock;
-mod titles;
 
-use crate::access::{Administrator, Desk};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::http::StatusCode;
+use actix_web::web::Path;
 use askama::Template;
+use desk_frame::access::{Administrator, Desk};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section};
+use desk_frame::reports::period::{ReportQuery, days_name, month_name, presets};
 use domain::Problem;
+use domain::balance::history::CardFigures;
 use domain::calendar::{Date, add_days};
 use figures::Figures;
 use order_rules::report::{ByChannel, Period};
-use period::{ReportQuery, days_name, month_name, presets};
 use sellers::SoldTitle;
-use text::Fact;
+use text::{Fact, Texts};
 use web::page::private_page;
 
 /// The number of best sellers on the page. A file has all.
@@ -55,7 +53,7 @@ struct ReportView {
     zone: String,
     figures: Figures,
     best_sellers: Vec<(SoldTitle, ByChannel)>,
-    discounts: Option<titles::Discounts>,
+    discounts: Option<discounts::Discounts>,
     /// The sales to consumers in other countries of the EU, for each year that has any.
     distance_sales: Vec<(i16, String)>,
     /// What the shop owes on gift cards; empty if it has none.
@@ -95,6 +93,10 @@ pub(super) async fn show(Administrator(desk): Administrator) -> PageResult {
     Ok(private_page(if refusal.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }, &page))
 }
 
+pub(crate) async fn download(Administrator(desk): Administrator, file: Path<String>) -> PageResult {
+    Ok(desk_frame::reports::respond(desk.shop, &file, &desk.request, desk.texts).await?)
+}
+
 async fn load(desk: &Desk, period: &Period) -> Result<ReportView, Problem> {
     let (shop, texts) = (&desk.shop, desk.texts);
     let report = shop.order_reader.report(period).await?;
@@ -103,8 +105,7 @@ async fn load(desk: &Desk, period: &Period) -> Result<ReportView, Problem> {
     let years = shop.order_reader.distance_sales().await?.into_iter().filter(|(_, cents)| *cents > 0);
     let mut gift_cards = Vec::new();
     if shop.settings.current().has_gift_cards() {
-        gift_cards =
-            crate::gift_cards::report::sums(texts, &shop.currency, shop.gift_cards.report(period).await?.total);
+        gift_cards = gift_card_sums(texts, &shop.currency, shop.gift_cards.report(period).await?.total);
     }
     let month = month_name(texts, period);
     Ok(ReportView {
@@ -118,8 +119,23 @@ async fn load(desk: &Desk, period: &Period) -> Result<ReportView, Problem> {
             .iter()
             .map(|(book, copies)| (SoldTitle::new(texts, book, *copies), channels(book.id())))
             .collect(),
-        discounts: titles::Discounts::new(texts, &shop.currency, &report.by_title),
+        discounts: discounts::Discounts::new(texts, &shop.currency, &report.by_title),
         distance_sales: years.map(|(year, cents)| (year, texts.money(cents, &shop.currency))).collect(),
         gift_cards,
     })
+}
+
+/// Returns the way from what was outstanding at the start to what is at the end, which comes last.
+fn gift_card_sums(texts: Texts, currency: &str, total: CardFigures) -> Vec<Fact> {
+    let words = texts.desk_gift_cards();
+    let sums = [
+        (words.opening(), total.opening),
+        (words.issued(), total.issued),
+        (words.imported(), total.imported),
+        (words.refunded(), total.refunded),
+        (words.used_up(), -total.spent),
+        (words.written_off(), -total.written_off),
+        (words.outstanding(), total.outstanding),
+    ];
+    sums.map(|(label, cents)| Fact { label, value: texts.signed_money(cents, currency) }).into()
 }

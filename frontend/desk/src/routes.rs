@@ -1,6 +1,5 @@
 //! The route table of the desk, with a file for each area.
 
-mod access;
 mod counter;
 mod gift_cards;
 mod lists;
@@ -21,5 +20,5 @@ pub fn endpoints() -> Vec<Endpoint> {
         gift_cards::endpoints(),
         to_order::endpoints(),
     ];
-    areas.into_iter().flatten().map(Endpoint::from).chain(access::endpoints()).collect()
+    areas.into_iter().flatten().map(Endpoint::from).collect()
 }

@@ -32,9 +32,9 @@ mod staff_discount;
 mod stock;
 pub(crate) mod unrecognised;
 
-use crate::access::{Desk, Pairs, Seller, SellerForm, needs_administrator};
-use crate::page::PageResult;
 use actix_web::http::StatusCode;
+use desk_frame::access::{Desk, Pairs, Seller, SellerForm, needs_administrator};
+use desk_frame::page::PageResult;
 use domain::{IdempotencyKey, ItemId, Problem};
 use form::{Action, ScanForm, View};
 use line::{Article, ScanLine};

@@ -1,30 +1,28 @@
 //! `/desk/till`: the open questions about a till's sales, and the way to import more. `shop::till` explains the import.
 
 pub(crate) mod answers;
-pub mod choices;
-pub(crate) mod export;
+mod choices;
 pub(crate) mod import;
 mod preview;
 mod questions;
-pub mod wording;
 
-use crate::access::{Desk, Seller};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
-pub use domain::till::MAX_FILE_BYTES;
+use desk_frame::access::{Desk, Seller};
+use desk_frame::csv;
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section};
+use desk_frame::reports::till_books;
+use desk_frame::till::{Customers, MAX_ORDERS, PATH, describe_contact};
 use domain::{MINUTE_MS, OrderNumber};
 use futures::{StreamExt as _, future, stream};
 use questions::Group;
 use serve::clock;
-use shop::till::{OpenQuestion, TillState, link};
+use shop::till::{OpenQuestion, TillState};
 use std::collections::BTreeSet;
 use text::Link;
 use web::page::{private_page, see_other};
-use wording::{Customers, MAX_ORDERS};
 
-pub const PATH: &str = "/desk/till";
 /// Maximum questions on the page.
 const MAX_SHOWN: usize = 200;
 /// Orders whose customers are read at once.
@@ -96,20 +94,6 @@ impl Status {
     }
 }
 
-/// Returns the sentence about the link's last contact with Square.
-pub fn describe_contact(desk: &Desk, status: &link::Status) -> String {
-    let words = desk.texts.desk_square();
-    let contact = match (status.contact_ms, &status.failure) {
-        (Some(at_ms), _) => words.last_contact(desk.texts.moment(at_ms, desk.settings().zone()).shown),
-        (None, Some(_)) => words.unavailable().into(),
-        (None, None) => words.no_contact().into(),
-    };
-    match status.held_lines {
-        0 => contact,
-        lines => format!("{contact} {}", words.held(lines)),
-    }
-}
-
 /// Returns the customers of the orders that these questions name, as far as they can be read.
 async fn customers(desk: &Desk, questions: &[OpenQuestion]) -> Customers {
     let doubts = questions.iter().filter_map(|question| question.doubt.as_ref());
@@ -145,4 +129,8 @@ pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
 /// Redirects a reload of a form's address.
 pub(crate) async fn back(_: Seller) -> HttpResponse {
     see_other(PATH)
+}
+
+pub(crate) async fn download_books(Seller(desk): Seller) -> PageResult {
+    Ok(till_books::file(desk.shop, desk.texts, csv::dialect(&desk.request)?).await?)
 }

@@ -6,12 +6,12 @@ mod page;
 mod rows;
 pub(crate) mod title;
 
-use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::orders::outcome::refusal;
-use crate::page::PageResult;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use derive_more::From;
+use desk_frame::access::{Desk, Pairs, Seller, SellerForm};
+use desk_frame::page::PageResult;
 use domain::{ItemId, Problem, offers};
 use form::{Action, SupplyForm};
 use page::View;

@@ -8,15 +8,15 @@ mod work;
 
 pub(crate) use work::waited;
 
-use crate::access::{AdministratorForm, Seller};
-use crate::page::{DeskFrame, PageResult, Section};
 use crate::reports::chart::{Chart, ChartDay};
-use crate::reports::period::last_days;
-use crate::setup::{self, Checklist};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use alarms::{Alarm, alarms};
 use askama::Template;
+use desk_frame::access::{AdministratorForm, Seller};
+use desk_frame::page::{DeskFrame, PageResult, Section};
+use desk_frame::reports::period::last_days;
+use desk_frame::setup::{self, Checklist};
 use serde::Deserialize;
 use shop::order_reader::listing::DaySales;
 use shop::orders::totals::TotalsRow;
@@ -114,11 +114,11 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
     if till.is_unfinished {
         alarms.push(Alarm {
             text: words.unfinished().into(),
-            link: Some(Link::new(crate::till::PATH, words.import_link())),
+            link: Some(Link::new(desk_frame::till::PATH, words.import_link())),
         });
     }
     if till.questions > 0 {
-        let link = Some(Link::new(crate::till::PATH, words.answer_link()));
+        let link = Some(Link::new(desk_frame::till::PATH, words.answer_link()));
         alarms.push(Alarm { text: words.open_questions(till.questions), link });
     }
     let weekday = texts.weekday(period.last);

@@ -4,16 +4,28 @@ use super::{code_lines, crates, sources};
 use std::path::Path;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 18] = [
+const LAYERS: [(&str, &[&str]); 19] = [
     (
         "frontend",
-        &["storefront", "desk-system", "desk-office", "desk-api", "desk", "web", "operations", "shop", "tier-clients"],
+        &[
+            "storefront",
+            "desk-system",
+            "desk-office",
+            "desk-api",
+            "desk",
+            "desk-frame",
+            "web",
+            "operations",
+            "shop",
+            "tier-clients",
+        ],
     ),
     ("storefront", &["web", "shop", "text"]),
-    ("desk-system", &["desk", "web", "operations", "shop", "text", "tier-clients"]),
-    ("desk-api", &["desk", "web", "shop", "text"]),
-    ("desk-office", &["desk", "web", "operations", "shop", "text"]),
-    ("desk", &["web", "operations", "shop", "text"]),
+    ("desk-system", &["desk-frame", "web", "operations", "shop", "text", "tier-clients"]),
+    ("desk-api", &["desk-frame", "web", "shop", "text"]),
+    ("desk-office", &["desk-frame", "web", "operations", "shop", "text"]),
+    ("desk", &["desk-frame", "web", "operations", "shop", "text"]),
+    ("desk-frame", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
     ("operations", &["shop", "text", "tier-clients"]),
     (

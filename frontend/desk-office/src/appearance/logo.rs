@@ -3,8 +3,8 @@
 use super::page::Part;
 use super::{form_with, refuse, refuse_unstored, save};
 use actix_web::http::StatusCode;
-use desk::access::AdministratorUpload;
-use desk::page::PageResult;
+use desk_frame::access::AdministratorUpload;
+use desk_frame::page::PageResult;
 use settings::appearance::{Logo, Photo, PictureError, UploadError};
 use settings::{Setting, SettingsForm};
 use text::Texts;

@@ -2,8 +2,8 @@
 
 use actix_web::http::StatusCode;
 use askama::Template;
-use desk::access::Desk;
-use desk::page::{DeskFrame, PageResult, Section};
+use desk_frame::access::Desk;
+use desk_frame::page::{DeskFrame, PageResult, Section};
 use domain::Problem;
 use settings::appearance::{Accent, Logo, Photo, PublicStatus};
 use settings::{Draft, Setting, SettingsForm};

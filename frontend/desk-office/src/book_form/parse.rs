@@ -1,7 +1,7 @@
 //! Parses the texts of the form.
 
 use super::{BookForm, CARDS, fingerprint, is_required};
-use desk::price::parse_price;
+use desk_frame::price::parse_price;
 use domain::calendar::parse_day;
 use domain::code::Code;
 use domain::{BookField, Condition, OperatorName};

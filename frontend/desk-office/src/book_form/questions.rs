@@ -2,7 +2,7 @@
 
 use super::BookForm;
 use super::used_copy::StockedIsbn;
-use desk::price::amount_question;
+use desk_frame::price::amount_question;
 use domain::money::AmountKind;
 use domain::{BookField, Money, offers};
 use web::form_error::Error;

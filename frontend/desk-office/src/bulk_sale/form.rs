@@ -3,8 +3,8 @@
 use super::PATH;
 use crate::days_form::{day_fields, read_days};
 use crate::scope_form::{read_scope, scope_choices};
-use desk::access::Desk;
-use desk::price::parse_percent;
+use desk_frame::access::Desk;
+use desk_frame::price::parse_percent;
 use domain::money::smallest_coin;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pricing::{Markdown, PromotionTerms, Scope};

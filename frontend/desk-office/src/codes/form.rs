@@ -3,8 +3,8 @@
 use crate::book_price::format_price;
 use crate::days_form::{day_fields, day_text, read_days};
 use crate::scope_form::{read_scope, scope_choices, scope_value};
-use desk::access::Desk;
-use desk::price::{amount_question, parse_percent, parse_price};
+use desk_frame::access::Desk;
+use desk_frame::price::{amount_question, parse_percent, parse_price};
 use domain::Money;
 use domain::calendar::Date;
 use domain::money::AmountKind;

@@ -3,8 +3,8 @@
 use crate::book_price::format_price;
 use actix_web::HttpResponse;
 use actix_web::web::Bytes;
-use desk::access::Administrator;
-use desk::csv;
+use desk_frame::access::Administrator;
+use desk_frame::csv;
 use domain::Money;
 use domain::csv::Dialect;
 use domain::money::has_decimals;

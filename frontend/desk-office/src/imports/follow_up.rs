@@ -3,8 +3,8 @@
 use super::{back, href, import_page, parse_place};
 use crate::pages;
 use actix_web::web::Path;
-use desk::access::AdministratorForm;
-use desk::page::PageResult;
+use desk_frame::access::AdministratorForm;
+use desk_frame::page::PageResult;
 use domain::fold::slug;
 use domain::{Problem, ProblemKind};
 use own_pages::{PageForm, PageId};

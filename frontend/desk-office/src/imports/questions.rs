@@ -1,7 +1,7 @@
 //! The questions of a check as a form, and its answers. They change the effect, so the file is checked again with them.
 
 use crate::book_price::tax_class_name;
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use domain::message::Message;
 use domain::waiting::Expectation;
 use std::collections::BTreeMap;

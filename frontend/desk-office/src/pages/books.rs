@@ -1,7 +1,7 @@
 //! The books in the editor of a page, and the search for another one.
 
 use actix_web::http::StatusCode;
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use domain::code::Code;
 use domain::{ItemId, Problem, offers};
 use own_pages::Page;

@@ -1,6 +1,6 @@
 //! A book's promotion in words, for the lists and pages of the desk.
 
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use domain::promotion::Promotion;
 use domain::{ItemId, ItemState, Money};
 use pricing::PromotionDecision;

@@ -3,7 +3,7 @@
 use crate::{
     book_form, book_list, books, bulk_sale, changes, codes, cover, export, imports, labels, promotions, publishers,
 };
-use desk::endpoint::{DeskEndpoint, page_at};
+use desk_frame::endpoint::{DeskEndpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![

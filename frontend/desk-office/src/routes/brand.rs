@@ -3,7 +3,7 @@
 use crate::appearance::{self, logo};
 use crate::newsletter;
 use crate::pages::{self, editor, submission};
-use desk::endpoint::{DeskEndpoint, page_at};
+use desk_frame::endpoint::{DeskEndpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![

@@ -5,7 +5,7 @@ use crate::settings::{
 };
 use crate::staff::{self, tokens};
 use ::settings::SettingsSection;
-use desk::endpoint::{DeskEndpoint, page_at};
+use desk_frame::endpoint::{DeskEndpoint, page_at};
 use strum::VariantArray as _;
 
 const LEGAL_TEXTS: [&str; 5] = [

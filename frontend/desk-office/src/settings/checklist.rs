@@ -2,9 +2,9 @@
 
 use super::store_failure;
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
-use desk::page::{DeskFrame, PageResult, Section, ok_page};
-use desk::setup::Checklist;
+use desk_frame::access::{Administrator, AdministratorForm};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
+use desk_frame::setup::Checklist;
 use domain::Problem;
 use serde::Deserialize;
 use settings::SaveError;

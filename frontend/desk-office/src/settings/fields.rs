@@ -2,7 +2,7 @@
 
 use super::page::Entries;
 use super::{choices, shop_fields};
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use domain::discount::DiscountReason;
 use settings::accepted_payments::STAFF;
 use settings::discounts::{cap_setting, usual_cap, usual_reason_cap};

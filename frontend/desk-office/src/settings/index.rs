@@ -3,10 +3,10 @@
 use super::fields::cap_label;
 use super::saved_notice;
 use askama::Template;
-use desk::access::{Administrator, Desk};
-use desk::icons::Icon;
-use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
-use desk::setup::{self, Checklist};
+use desk_frame::access::{Administrator, Desk};
+use desk_frame::icons::Icon;
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
+use desk_frame::setup::{self, Checklist};
 use settings::accepted_payments::HANDOVERS;
 use settings::{Setting, SettingsForm, SettingsSection, ShopSettings, payment_method};
 use shop::people::accounts::staff::{self, Role};

@@ -3,8 +3,8 @@
 use super::field::draft_field;
 use super::{Unsaved, save};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::{DeskFrame, Notice, PageResult, Section, ok_page};
+use desk_frame::access::{Administrator, AdministratorForm, Desk};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use settings::duties::Duty;

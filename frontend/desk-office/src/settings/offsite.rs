@@ -12,9 +12,9 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::backup_warnings::PATH as BACKUPS_PATH;
-use desk::page::{DeskFrame, PageResult, Section, ok_page};
+use desk_frame::access::{Administrator, AdministratorForm, Desk};
+use desk_frame::backup_warnings::PATH as BACKUPS_PATH;
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::note::Note;
 use operations::offsite_copy::{
     BucketField, BucketSettings, Cause, KeyPair, RecoveryFile, Setup, Target, TestReport, explain,

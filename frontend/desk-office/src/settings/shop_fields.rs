@@ -3,7 +3,7 @@
 use super::choices;
 use super::page::Entries;
 use super::submission::code_of;
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use domain::address::{AddressPart, region_code};
 use domain::customer::Country;
 use settings::Setting;

@@ -5,10 +5,9 @@
 use actix_web::http::StatusCode;
 use askama::Template;
 use book_files::till_file::parse_moment;
-use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::{DeskFrame, Notice, PageResult, Section};
-use desk::till::choices::{begin_field, begin_text};
-use desk::till::describe_contact;
+use desk_frame::access::{Administrator, AdministratorForm, Desk};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section};
+use desk_frame::till::{begin_field, begin_text, describe_contact};
 use domain::characters::is_invisible;
 use domain::note::Note;
 use serde::Deserialize;

@@ -4,7 +4,7 @@ use super::choices;
 use super::page::Entries;
 use super::stripe_key::{self, UNSAVED_KEY};
 use super::submission::CURRENCY_CODE;
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use payments::Failure;
 use payments::stripe::is_test_key;
 use settings::Setting;

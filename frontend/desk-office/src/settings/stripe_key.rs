@@ -1,7 +1,7 @@
 //! Tests a key of Stripe, and decides whether the shop can change to it. `settings::stripe_key` has the rules that need no I/O.
 
-use desk::access::Desk;
-use desk::page::Notice;
+use desk_frame::access::Desk;
+use desk_frame::page::Notice;
 use domain::Problem;
 use payments::Failure;
 use payments::stripe::is_test_key;

@@ -5,7 +5,7 @@
 
 use super::payments::{self, KeyState};
 use super::stripe_key::UNSAVED_KEY;
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use domain::Problem;
 use domain::customer::Country;
 use domain::money::{currency_code, shop_currency};

@@ -5,8 +5,8 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm, Desk};
-use desk::page::{DeskFrame, Notice, PageResult, Section};
+use desk_frame::access::{Administrator, AdministratorForm, Desk};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section};
 use domain::account::Email;
 use serde::Deserialize;
 use settings::Setting;

@@ -2,10 +2,10 @@
 
 use super::PATH;
 use super::wording::{self, CardState, FormRefusal, read_amount};
-use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use actix_web::web::Path;
 use askama::Template;
+use desk_frame::access::{Desk, Seller, SellerForm};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::balance::history::{CardHistory, Movement};
 use domain::balance::{BalanceChange, Card, DrawId, Purpose};
 use domain::balance::{BalanceId, BlockReason};

@@ -4,13 +4,13 @@
 
 use super::wording::FormRefusal;
 use super::{CardsForm, PATH, show_refusal};
-use crate::access::{AdministratorForm, AdministratorUpload, Seller};
-use crate::page::{DeskFrame, PageResult, Section, ok_page};
-use crate::upload::table::{ReadingForm, TableUpload};
 use actix_web::HttpResponse;
 use askama::Template;
 use book_files::gift_cards::{self, COLUMNS, CardFault, ListedCard};
 use book_files::plain_table::Subject;
+use desk_frame::access::{AdministratorForm, AdministratorUpload, Seller};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
+use desk_frame::upload::table::{ReadingForm, TableUpload};
 use domain::balance::{BalanceId, Card, CardOrigin};
 use domain::gift_card::CardCode;
 use domain::{Money, range};

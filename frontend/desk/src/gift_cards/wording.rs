@@ -1,8 +1,8 @@
 //! What the desk says about a gift card, and about a form that has not changed one.
 
-use crate::access::Desk;
 use crate::orders::outcome::refusal;
 use actix_web::http::StatusCode;
+use desk_frame::access::Desk;
 use domain::balance::BlockReason;
 use domain::balance::history::CardHistory;
 use domain::balance::{BalanceRefusal, CardOrigin};

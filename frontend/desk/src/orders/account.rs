@@ -1,9 +1,9 @@
 //! `/desk/customers/account`: an administrator downloads or deletes the account of a customer who asks for that.
 
 use super::person::{self, PersonPage};
-use crate::access::AdministratorForm;
-use crate::page::{Notice, PageResult};
 use actix_web::http::StatusCode;
+use desk_frame::access::AdministratorForm;
+use desk_frame::page::{Notice, PageResult};
 use domain::Problem;
 use serde::Deserialize;
 use serde_json::json;

@@ -1,8 +1,8 @@
 //! The state, the payment and the handover of an order, each in a word or two.
 
 use super::online_refund::current_obstacle;
-use crate::icons::Icon;
 use askama::Template;
+use desk_frame::icons::Icon;
 use domain::Fulfilment;
 use domain::calendar::Date;
 use domain::online_payment::DisputeState;

@@ -2,9 +2,9 @@
 
 use super::bulk::selection::CONCURRENCY;
 use super::list::query::{ListQuery, address, encode_pairs};
-use crate::access::{Seller, SellerForm};
-use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use askama::Template;
+use desk_frame::access::{Seller, SellerForm};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, stream};
 use serde::Deserialize;

@@ -4,15 +4,15 @@ use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::question::ask;
 use super::{href, load, online, online_refund};
-use crate::access::{Desk, SellerForm};
-use crate::page::PageResult;
 use actix_web::web::Path;
+use desk_frame::access::{Desk, SellerForm};
+use desk_frame::page::PageResult;
 use domain::booking::{Booking, Direction, Method};
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
 use serde::Deserialize;
-use shop::orders::packing::StaffStep;
+use shop::orders::packing::{ShownOrder, StaffStep};
 use text::typed_amounts::parse_amount;
 use text::{Link, Texts};
 use web::dialog::Dialog;
@@ -44,8 +44,9 @@ pub(crate) struct BookingForm {
     #[serde(default)]
     cents: u64,
     method: Option<Method>,
-    /// The number of wanted copies that the page showed.
+    // Fields of `ShownOrder`.
     copies: Option<u32>,
+    doubt: Option<u64>,
     /// Present if staff have confirmed an amount above the one that is due.
     sure: Option<String>,
 }
@@ -58,7 +59,8 @@ pub(crate) async fn submit(SellerForm(desk, form): SellerForm<BookingForm>, numb
         BookingAction::Refunded => return book(&desk, &order, &form, Direction::Refund).await,
         BookingAction::Reversed => (reverse(&desk, &order, &form).await, Done::Reversed),
         BookingAction::HandedOver => {
-            let step = StaffStep { order: &order, shown_copies: form.copies, by: desk.who() };
+            let shown = ShownOrder { copies: form.copies, split: None, doubt: form.doubt };
+            let step = StaffStep { order: &order, shown: Some(shown), by: desk.who() };
             let payment = form.booking(desk.texts, Direction::Payment, form.cents)?;
             (
                 desk.shop.orders.hand_over_against(step, payment).await.map_err(Rejection::from),

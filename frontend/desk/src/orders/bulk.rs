@@ -8,9 +8,9 @@ pub(crate) mod selection;
 use super::list::query::ListQuery;
 use super::online_refund;
 use super::row::OrderRow;
-use crate::access::{Desk, Pairs, Seller, SellerForm};
-use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
+use desk_frame::access::{Desk, Pairs, Seller, SellerForm};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, stream};
 use order_rules::split_delivery::Canceller;
@@ -117,7 +117,7 @@ async fn apply_once(
     let load =
         || selection::load_order(&desk.shop, number, move |order| OmissionCause::for_step(order, change.target()));
     let order = load().await?;
-    let step = StaffStep { order: &order, shown_copies, by: desk.who() };
+    let step = StaffStep::from_copies(&order, shown_copies, desk.who());
     let result = desk.shop.orders.advance_order(step, change.target()).await;
     if let Err(problem) = result {
         if problem.status == 409 {

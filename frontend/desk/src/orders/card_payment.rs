@@ -3,10 +3,10 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::{Done, Rejection};
-use crate::access::SellerForm;
 use crate::gift_cards::wording::FormRefusal;
-use crate::page::PageResult;
 use actix_web::web::Path;
+use desk_frame::access::SellerForm;
+use desk_frame::page::PageResult;
 use domain::balance::{BalanceId, BalanceRefusal};
 use domain::draw::DrawKey;
 use domain::gift_card::CardCode;

@@ -3,11 +3,11 @@
 use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::{href, load, recipient};
-use crate::access::{Desk, Pairs, Seller, SellerForm};
-use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
 use askama::Template;
+use desk_frame::access::{Desk, Pairs, Seller, SellerForm};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::customer::{Country, Customer, Handover};
 use domain::order::Order;
 use domain::{Problem, ProblemKind};

@@ -1,7 +1,7 @@
 //! Tells staff why a document waits, or has no PDF file.
 
-use crate::access::Desk;
-use crate::setup;
+use desk_frame::access::Desk;
+use desk_frame::setup;
 use document_text::MissingCharacters;
 use domain::billing::Hold;
 use domain::customer::Country;

@@ -3,9 +3,9 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::{Done, Rejection};
-use crate::access::{Desk, SellerForm};
-use crate::page::PageResult;
 use actix_web::web::Path;
+use desk_frame::access::{Desk, SellerForm};
+use desk_frame::page::PageResult;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::tax::Exemption;

@@ -4,7 +4,7 @@ use super::correction::preview::describe_credit;
 use super::steps::step_name;
 use super::times::Times;
 use super::{online, payments, recipient, withdrawal};
-use crate::access::Desk;
+use desk_frame::access::Desk;
 use domain::customer::Customer;
 use domain::draw::{BalanceEvent, Draw};
 use domain::event::{Disposal, Event, EventKind, Mail, MailOutcome};

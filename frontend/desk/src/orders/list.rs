@@ -8,9 +8,9 @@ pub(crate) mod table;
 
 use super::bulk::outcome::Outcome;
 use super::{search, work_lists};
-use crate::access::{Desk, Seller};
-use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
+use desk_frame::access::{Desk, Seller};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::Problem;
 use domain::calendar::Zone;
 use order_rules::tasks::ToDo;

@@ -6,10 +6,10 @@ use domain::booking::Direction;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
 use order_rules::listing::Tab;
-use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, awaits_cancellation, prohibition, step_obstacle};
+use order_rules::step_obstacle::{Prohibition, awaits_cancellation, prohibition};
 use order_rules::tasks::ToDo;
 use order_rules::{online_payment, put_aside};
-use shop::orders::packing::copies_to_pack;
+use shop::orders::packing::{copies_to_pack, payment_doubt};
 use text::Texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -126,13 +126,6 @@ impl StepButton {
             is_next,
         })
     }
-}
-
-/// Returns the cents that have gone back, if a step needs a look at the payment. Its form names them, so that a page from
-/// before the warning takes no step.
-pub(super) fn payment_doubt(order: &Order, to: Fulfilment) -> Option<u64> {
-    (step_obstacle(order, to) == Some(StepObstacle::Warning(Warning::PaymentInDoubt)))
-        .then(|| online_payment::lost_cents(order) + order_rules::balances::unpaid_card_cents(order))
 }
 
 #[cfg(test)]

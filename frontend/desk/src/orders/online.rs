@@ -3,7 +3,7 @@
 use super::online_refund::{RefundState, current_obstacle, explain};
 use super::outcome::Rejection;
 use super::payments;
-use crate::access::Desk;
+use desk_frame::access::Desk;
 use domain::Fulfilment;
 use domain::booking::{Booking, Direction, Method};
 use domain::online_payment::provider::Failure;

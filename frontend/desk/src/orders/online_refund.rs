@@ -3,9 +3,9 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::Done;
-use crate::access::SellerForm;
-use crate::page::PageResult;
 use actix_web::web::Path;
+use desk_frame::access::SellerForm;
+use desk_frame::page::PageResult;
 use domain::event::EventKind;
 use domain::online_payment::{Obstacle, PaymentEvent};
 use domain::order::Order;

@@ -3,10 +3,10 @@
 use super::online_refund::current_obstacle;
 use super::payments;
 use super::tracking::TrackingFields;
-use crate::access::Desk;
-use crate::page::Notice;
 use actix_web::http::StatusCode;
 use derive_more::From;
+use desk_frame::access::Desk;
+use desk_frame::page::Notice;
 use domain::booking::Direction;
 use domain::customer::Customer;
 use domain::event::{Disposal, EventKind, Mail, Return};

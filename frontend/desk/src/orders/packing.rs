@@ -1,28 +1,24 @@
 //! The buttons on the page of an order with which staff pack, ship or cancel it.
 
 use super::detail::show_result;
-use super::next_action::payment_doubt;
 use super::outcome::{Done, Rejection};
 use super::tracking::TrackingFields;
 use super::{href, load, parse_state};
-use crate::access::SellerForm;
-use crate::page::PageResult;
 use actix_web::web::Path;
-use domain::{Fulfilment, Problem, ProblemKind};
-use order_rules::delays::split_progress;
+use desk_frame::access::SellerForm;
+use desk_frame::page::PageResult;
+use domain::{Fulfilment, Problem};
 use serde::Deserialize;
-use shop::orders::packing::StaffStep;
+use shop::orders::packing::{ShownOrder, StaffStep};
 use web::page::see_other;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct StepForm {
     to: String,
-    /// The number of wanted copies that the page showed.
+    // The fields of `ShownOrder`.
     copies: Option<u32>,
-    /// The [`payment_doubt`] that the page showed.
     doubt: Option<u64>,
-    /// The [`split_progress`] that the page showed.
     split: Option<usize>,
     /// Present if the operator has confirmed a step that can't be undone.
     sure: Option<String>,
@@ -43,7 +39,8 @@ pub(crate) async fn advance_order(SellerForm(desk, form): SellerForm<StepForm>, 
     if to == Fulfilment::Cancelled && form.sure.is_none() {
         return Ok(see_other(&format!("{}/cancel", href(&order))));
     }
-    let step = StaffStep { order: &order, shown_copies: form.copies, by: desk.who() };
+    let shown = ShownOrder { copies: form.copies, split: form.split, doubt: form.doubt };
+    let step = StaffStep { order: &order, shown: Some(shown), by: desk.who() };
     let fields = TrackingFields {
         carrier: form.carrier,
         number: form.tracking,
@@ -51,11 +48,8 @@ pub(crate) async fn advance_order(SellerForm(desk, form): SellerForm<StepForm>, 
         ..TrackingFields::default()
     };
     let reject = |problem| Rejection::Step(to, problem);
-    let is_outdated = form.split.is_some_and(|shown| shown != split_progress(&order))
-        || payment_doubt(&order, to).is_some_and(|cents| form.doubt != Some(cents));
     let result = match (to, fields.read(&desk, &order).await) {
         (_, Err(rejection)) => Err(rejection),
-        _ if is_outdated => Err(reject(Problem::definite(ProblemKind::OrderChanged, ""))),
         (Fulfilment::Shipped, Ok(tracking)) => desk.shop.orders.ship_order(step, tracking).await.map_err(reject),
         (_, Ok(_)) => desk.shop.orders.advance_order(step, to).await.map_err(reject),
     };

@@ -6,9 +6,9 @@ mod tracking_file;
 
 use super::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use super::work_lists;
-use crate::access::{Desk, Seller};
-use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use askama::Template;
+use desk_frame::access::{Desk, Seller};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber};
 use shop::Shop;

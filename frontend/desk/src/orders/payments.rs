@@ -3,7 +3,7 @@
 use super::next_action::NextAction;
 use super::times::Times;
 use super::{online, online_refund};
-use crate::access::Desk;
+use desk_frame::access::Desk;
 use domain::balance::BalanceId;
 use domain::booking::{Booking, Direction, Method, RecordedBooking};
 use domain::draw::{BalanceEvent, DrawKey};
@@ -15,7 +15,7 @@ use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::{advance_payment, balances, online_payment};
 use settings::payment_method;
 use shop::orders::balance::last_day_to_pay;
-use shop::orders::packing::{copies_to_pack, lapses_uncollected, last_day_to_collect};
+use shop::orders::packing::{copies_to_pack, lapses_uncollected, last_day_to_collect, payment_doubt};
 use text::formats::Moment;
 use text::{Fact, Texts};
 
@@ -46,6 +46,7 @@ pub(super) struct HandoverForm {
     pub(super) shown_amount: String,
     pub(super) cents: u64,
     pub(super) copies: u32,
+    pub(super) doubt: Option<u64>,
     pub(super) methods: Vec<MethodChoice>,
 }
 
@@ -154,6 +155,7 @@ impl Payments {
                 shown_amount: money(order.payment_due_cents()),
                 cents: order.payment_due_cents(),
                 copies: copies_to_pack(order),
+                doubt: payment_doubt(order, Fulfilment::Shipped),
                 methods: method_choices(texts, &[Method::Card, Method::Cash], Method::Card),
             }),
             bookings: order.bookings().into_iter().map(row).collect(),

@@ -3,12 +3,12 @@
 use super::recipient::all_facts;
 use super::row::OrderRow;
 use super::{account, load, order_numbers, payments};
-use crate::access::{Administrator, AdministratorForm, Desk, Pairs};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::http::header::ContentDisposition;
 use askama::Template;
+use desk_frame::access::{Administrator, AdministratorForm, Desk, Pairs};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section};
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{OperatorName, OrderNumber, Problem};

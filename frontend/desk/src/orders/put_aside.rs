@@ -4,10 +4,10 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::Done;
-use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use actix_web::web::Path;
 use askama::Template;
+use desk_frame::access::{Desk, Seller, SellerForm};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::order::Order;
 use domain::shelf::ShelfKey;
 use domain::{OrderNumber, Problem, ProblemKind};

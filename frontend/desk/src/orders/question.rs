@@ -1,10 +1,10 @@
 //! A page of the desk with one question about an order.
 
-use crate::access::Desk;
-use crate::page::{DeskFrame, Section};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use askama::Template;
+use desk_frame::access::Desk;
+use desk_frame::page::{DeskFrame, Section};
 use domain::order::Order;
 use web::dialog::Dialog;
 use web::page::private_page;

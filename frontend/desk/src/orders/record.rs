@@ -4,9 +4,9 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::Done;
-use crate::access::SellerForm;
-use crate::page::PageResult;
 use actix_web::web::Path;
+use desk_frame::access::SellerForm;
+use desk_frame::page::PageResult;
 use domain::event::{Disposal, EventKind, Mail, Return};
 use domain::order::Order;
 use domain::{ItemId, Money, Problem, Quantity};

@@ -2,8 +2,8 @@
 
 use super::badges::{Badge, handover, payment_badge, short_day, state_badge};
 use super::{href, withdrawal};
-use crate::access::Desk;
-use crate::icons::Icon;
+use desk_frame::access::Desk;
+use desk_frame::icons::Icon;
 use domain::customer::Customer;
 use domain::event::EventKind;
 use domain::order::Order;

@@ -4,10 +4,10 @@ pub(crate) mod pick;
 
 use super::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use super::{href, load};
-use crate::access::{Desk, Seller};
-use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use actix_web::web::Path;
 use askama::Template;
+use desk_frame::access::{Desk, Seller};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::Fulfilment;
 use domain::customer::Country;
 use domain::event::EventKind;

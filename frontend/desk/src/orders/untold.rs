@@ -1,7 +1,7 @@
 //! Tells staff how customers learn of a change about which no mail leaves now.
 
 use super::order_numbers;
-use crate::access::Desk;
+use desk_frame::access::Desk;
 use domain::order::Order;
 use std::collections::BTreeMap;
 

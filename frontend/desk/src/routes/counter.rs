@@ -1,7 +1,7 @@
 //! The routes of the counter.
 
-use crate::endpoint::{DeskEndpoint, page_at};
 use crate::{scan, till};
+use desk_frame::endpoint::{DeskEndpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
@@ -9,15 +9,18 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
         page_at(scan::unrecognised::PATH).read(scan::unrecognised::show).post(scan::unrecognised::submit),
         page_at(scan::new_title::PATH).read(scan::new_title::show).post(scan::new_title::submit),
         page_at("/desk/scan/phone").read(scan::phone::show).post(scan::phone::place),
-        page_at(till::PATH).body_up_to(till::answers::FORM_BYTES).read(till::show).post(till::answers::submit),
+        page_at(desk_frame::till::PATH)
+            .body_up_to(till::answers::FORM_BYTES)
+            .read(till::show)
+            .post(till::answers::submit),
         page_at("/desk/till/upload")
-            .body_up_to(till::MAX_FILE_BYTES + 64 * 1024)
+            .body_up_to(domain::till::MAX_FILE_BYTES + 64 * 1024)
             .get(till::back)
             .post(till::import::upload),
         page_at(till::import::PATH)
-            .body_up_to(crate::upload::table::FORM_BYTES)
+            .body_up_to(desk_frame::upload::table::FORM_BYTES)
             .get(till::back)
             .post(till::import::submit),
-        page_at("/desk/till/books.csv").get(till::export::download),
+        page_at("/desk/till/books.csv").get(till::download_books),
     ]
 }

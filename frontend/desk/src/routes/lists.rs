@@ -1,7 +1,7 @@
 //! The routes of the lists of orders, and their printed sheets.
 
-use crate::endpoint::{DeskEndpoint, page_at};
 use crate::orders::{blocked_senders, bulk, fakes, list, parcels, put_aside, slip};
+use desk_frame::endpoint::{DeskEndpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![

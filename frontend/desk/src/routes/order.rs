@@ -1,8 +1,8 @@
 //! The routes of one order.
 
-use crate::endpoint::{DeskEndpoint, page_at};
 use crate::orders;
 use crate::orders::correction;
+use desk_frame::endpoint::{DeskEndpoint, page_at};
 
 /// The target of a form on an order's page. Opening it shows the order.
 fn order_form(path: &'static str) -> DeskEndpoint {

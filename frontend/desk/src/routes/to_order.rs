@@ -1,7 +1,7 @@
 //! The routes of orders from suppliers.
 
-use crate::endpoint::{DeskEndpoint, page_at};
 use crate::to_order;
+use desk_frame::endpoint::{DeskEndpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![

@@ -1,7 +1,7 @@
 //! The routes of Today and the reports.
 
-use crate::endpoint::{DeskEndpoint, page_at};
 use crate::{badges, reports, today};
+use desk_frame::endpoint::{DeskEndpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<DeskEndpoint> {
     vec![
@@ -10,7 +10,7 @@ pub(super) fn endpoints() -> Vec<DeskEndpoint> {
         page_at("/desk/restore/dismiss").post(today::dismiss_restore),
         page_at("/desk/frozen/dismiss").post(today::dismiss_frozen),
         page_at("/desk/reports").read(reports::show),
-        page_at("/desk/reports/{file}").get(reports::files::download),
+        page_at("/desk/reports/{file}").get(reports::download),
         page_at("/desk/badges").get(badges::show),
     ]
 }

@@ -3,12 +3,12 @@
 
 use super::list::{Mode, ScanList};
 use super::{encode, parse_list};
-use crate::access::{Desk, Seller, SellerForm};
 use crate::orders::outcome::refusal;
-use crate::page::{DeskFrame, PageResult, Section};
-use crate::price::{amount_question, parse_price};
 use actix_web::http::StatusCode;
 use askama::Template;
+use desk_frame::access::{Desk, Seller, SellerForm};
+use desk_frame::page::{DeskFrame, PageResult, Section};
+use desk_frame::price::{amount_question, parse_price};
 use domain::money::AmountKind;
 use domain::{BookField, Isbn, ItemId, ItemState, OperatorName, Problem, topic};
 use isbn_lookup::Lookup;

@@ -85,7 +85,7 @@ impl ListEditor<'_> {
             return;
         };
 
-        let step = StaffStep { shown_copies: Some(copies), ..StaffStep::new(&order, self.desk.who()) };
+        let step = StaffStep::from_copies(&order, Some(copies), self.desk.who());
         let report = if is_ready(&order) {
             match self.desk.shop.orders.advance_order(step, Fulfilment::Shipped).await {
                 Ok(_) => {

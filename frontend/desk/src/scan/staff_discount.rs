@@ -1,6 +1,6 @@
 //! The discount that staff give on an order that they take, with its reason. This module does no I/O.
 
-use crate::price::{parse_percent, parse_price};
+use desk_frame::price::{parse_percent, parse_price};
 use domain::billing::goods_cents;
 use domain::discount::{DiscountReason, discount_cents};
 use domain::money::has_decimals;

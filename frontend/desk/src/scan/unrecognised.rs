@@ -3,9 +3,9 @@
 use super::line::{Article, ScanLine};
 use super::list::Mode;
 use super::{ListEditor, encode};
-use crate::access::{Desk, Seller, SellerForm};
-use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use askama::Template;
+use desk_frame::access::{Desk, Seller, SellerForm};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
 use domain::code::Code;
 use domain::{ItemId, ItemState, Problem};
 use futures::{StreamExt, TryStreamExt, stream};

@@ -1,10 +1,10 @@
 //! Takes the answers to questions about a till's sales, and undoes them.
 
 use super::{Confirmation, Report, till_page};
-use crate::access::SellerForm;
 use crate::orders::work_lists;
-use crate::page::{Notice, PageResult};
 use actix_web::http::StatusCode;
+use desk_frame::access::SellerForm;
+use desk_frame::page::{Notice, PageResult};
 use domain::Problem;
 use domain::till::TillLine;
 use serde::Deserialize;

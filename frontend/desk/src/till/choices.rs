@@ -1,12 +1,10 @@
 //! The fields with which staff say how a till's file is to be read. This module does no I/O.
 
 use book_files::till_file::{DateOrder, TillColumns, TillTable};
-use domain::calendar::Zone;
 use std::collections::BTreeMap;
 use text::Texts;
 use web::field::{Choice, Control, Field};
 
-pub(super) const BEGIN: &str = "begin";
 pub(super) const DATE_ORDER: &str = "date_order";
 const ORDERS: [(&str, DateOrder); 2] = [("day-first", DateOrder::DayFirst), ("month-first", DateOrder::MonthFirst)];
 
@@ -83,15 +81,4 @@ pub(super) fn date_order_field(texts: Texts, date: &str, chosen: Option<DateOrde
     let field =
         Field::new(DATE_ORDER, words.date_order()).with_control(Control::Choice(web::field::ungrouped(choices)));
     Field { hint: words.date_hint(date), is_required: true, ..field }
-}
-
-/// The value of the field for the beginning.
-pub fn begin_text(zone: &Zone, begin_ms: u64) -> String {
-    zone.local_time(begin_ms).strftime("%Y-%m-%dT%H:%M").to_string()
-}
-
-pub fn begin_field(texts: Texts, value: String) -> Field {
-    let words = texts.desk_till();
-    let field = Field::new(BEGIN, words.begin()).with_control(Control::Input("datetime-local"));
-    Field { hint: words.begin_hint().into(), value, is_required: true, ..field }
 }

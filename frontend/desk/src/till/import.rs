@@ -1,21 +1,23 @@
 //! Leads from an uploaded sales file through its columns and its preview to the import, and undoes that.
 //!
-//! Each page carries the file, as `crate::upload::table` explains. A long import or undo takes a page for each part, which a script sends on.
+//! Each page carries the file, as `desk_frame::upload::table` explains. A long import or undo takes a page for each part, which a script sends on.
 
-use super::choices::{self, BEGIN, DATE_ORDER, Values};
+use super::choices::{self, DATE_ORDER, Values};
 use super::preview::{self, Context, Preview};
-use super::{MAX_FILE_BYTES, Report, till_page, wording};
-use crate::access::{Desk, SellerForm, SellerUpload};
-use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
-use crate::upload::rows::{RowQuestions, left_out, read_answers};
-use crate::upload::table::{pack, unpack};
+use super::{Report, till_page};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::block;
 use askama::Template;
 use book_files::plain_table::Subject;
 use book_files::till_file::{TillColumns, TillTable, parse_moment};
+use desk_frame::access::{Desk, SellerForm, SellerUpload};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
+use desk_frame::till::{self, BEGIN};
+use desk_frame::upload::rows::{RowQuestions, left_out, read_answers};
+use desk_frame::upload::table::{pack, unpack};
 use domain::customer::Country;
+use domain::till::MAX_FILE_BYTES;
 use domain::{MINUTE_MS, Problem};
 use serve::clock;
 use shop::till::{FileChoices, Tally, TillFile, Unclear};
@@ -72,7 +74,7 @@ struct TillUpload {
 
 impl TillUpload {
     fn from_file(texts: Texts, file: &[u8], country: Option<Country>) -> Result<Self, String> {
-        let table = TillTable::read(file, country).map_err(|error| wording::table_error(texts, &error))?;
+        let table = TillTable::read(file, country).map_err(|error| till::table_error(texts, &error))?;
         Ok(Self { packed: pack(file), table })
     }
 
@@ -223,12 +225,12 @@ impl Import<'_> {
         let begin_ms = *file.begin_ms.get_or_insert(after_imported.or(first_day).unwrap_or(now_ms).min(now_ms));
         let outcomes = shop.till.preview(&file).await?;
 
-        let begin = choices::begin_text(settings.zone(), begin_ms);
+        let begin = till::begin_text(settings.zone(), begin_ms);
         let mut hidden = self.hidden(Some(&file.columns));
         hidden.extend((!self.values.contains_key(BEGIN)).then(|| (PROPOSED, begin.clone())));
         let date_order =
             file.ambiguous_date.as_ref().map(|date| choices::date_order_field(texts, date, file.date_order));
-        let fields = std::iter::once(choices::begin_field(texts, begin)).chain(date_order).collect();
+        let fields = std::iter::once(till::begin_field(texts, begin)).chain(date_order).collect();
         let errors = has_wrong_begin.then(|| Error::in_field(BEGIN, words.wrong_begin()));
         let context = Context {
             texts,

@@ -1,6 +1,6 @@
 //! What an import would do, as the preview shows it. This module does no I/O.
 
-use super::wording;
+use desk_frame::till;
 use domain::calendar::Zone;
 use domain::till::TillLine;
 use domain::{HOUR_MS, MINUTE_MS};
@@ -89,7 +89,7 @@ impl Preview {
             .faults
             .iter()
             .take(MAX_FAULTS)
-            .map(|(row, fault)| texts.parcels().in_row(row, wording::row_fault(texts, fault)));
+            .map(|(row, fault)| texts.parcels().in_row(row, till::row_fault(texts, fault)));
         let more = (file.faults.len() > MAX_FAULTS).then(|| words.and_more(file.faults.len() - MAX_FAULTS));
         let sold = file.lines.iter().zip(outcomes).filter(|(_, outcome)| matches!(outcome, LineOutcome::Sale(_)));
         let total = texts.money(sold.map(|(line, _)| line.total_cents()).sum(), context.currency);
@@ -98,7 +98,7 @@ impl Preview {
         let no_lines = if file.linked_lines > 0 { texts.desk_square().on() } else { words.no_lines() };
         Self {
             period: ends.map_or(no_lines.into(), |(first, last)| {
-                words.period(wording::moment(texts, zone, first), wording::moment(texts, zone, last))
+                words.period(till::moment(texts, zone, first), till::moment(texts, zone, last))
             }),
             has_lines: ends.is_some(),
             figures,
@@ -114,11 +114,11 @@ fn lists<'a>(context: &Context<'_>, lines: impl Iterator<Item = (&'a TillLine, &
     let words = texts.desk_till();
     let (mut sales, mut questions, mut goods) = (Vec::new(), Vec::new(), BTreeMap::<&str, i64>::new());
     for (line, outcome) in lines {
-        let article = wording::article(line);
+        let article = till::article(line);
         match outcome {
-            LineOutcome::Sale(_) => sales.push((article.into(), wording::details(texts, zone, currency, line))),
+            LineOutcome::Sale(_) => sales.push((article.into(), till::details(texts, zone, currency, line))),
             LineOutcome::Question(doubt) => {
-                questions.push((article.into(), wording::heading(texts, doubt.as_ref()).into()));
+                questions.push((article.into(), till::heading(texts, doubt.as_ref()).into()));
             }
             LineOutcome::OtherGoods => {
                 *goods.entry(article).or_default() += i64::from(line.copies) * if line.is_return { -1 } else { 1 }

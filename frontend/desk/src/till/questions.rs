@@ -1,8 +1,8 @@
 //! The open questions as the page shows them: grouped by what is asked, each with its answers. This module does no I/O.
 
 use super::answers::form_value;
-use super::wording::{self, Customers, MAX_ORDERS};
-use crate::access::Desk;
+use desk_frame::access::Desk;
+use desk_frame::till::{self, Customers, MAX_ORDERS};
 use domain::{ItemState, OrderNumber};
 use order_rules::till::{Doubt, Twin, TwinKind};
 use shop::till::{Answer, OpenQuestion};
@@ -50,7 +50,7 @@ pub(super) fn groups(desk: &Desk, questions: &[OpenQuestion], customers: &Custom
         words.ready(),
     ];
     let group = |heading| {
-        let own = questions.iter().filter(|question| wording::heading(desk.texts, question.doubt.as_ref()) == heading);
+        let own = questions.iter().filter(|question| till::heading(desk.texts, question.doubt.as_ref()) == heading);
         let rows: Vec<Row> = own.map(|question| Row::new(desk, question, customers)).collect();
         Group { heading, for_all: for_all(&rows), rows }
     };
@@ -85,17 +85,17 @@ impl Row {
         });
         Self {
             title: books.first().map_or_else(
-                || wording::article(line).into(),
+                || till::article(line).into(),
                 |book| match books.len() {
                     1 => texts.offer_title(book),
                     _ => book.full_title(),
                 },
             ),
             href: books.first().map(|book| format!("/desk/books/{}", book.id)),
-            details: wording::details(texts, settings.zone(), &desk.shop.currency, line),
+            details: till::details(texts, settings.zone(), &desk.shop.currency, line),
             text: doubt.as_ref().map_or_else(
                 || if *is_begun { words.begun_text() } else { words.ready_text() }.into(),
-                |doubt| wording::explain(texts, settings.zone(), line, doubt, customers),
+                |doubt| till::explain(texts, settings.zone(), line, doubt, customers),
             ),
             buttons: buttons(texts, &desk.shop.currency, question),
             links: orders.iter().take(MAX_ORDERS).map(to_order).chain(add_book).collect(),

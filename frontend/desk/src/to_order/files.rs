@@ -1,10 +1,10 @@
 //! An order as a file or a mail for the supplier, and the waiting lines as a file. Suppliers get no names of customers.
 
-use crate::access::{Desk, Seller};
-use crate::csv;
-use crate::page::PageResult;
 use crate::scan::encode;
 use actix_web::HttpResponse;
+use desk_frame::access::{Desk, Seller};
+use desk_frame::csv;
+use desk_frame::page::PageResult;
 use domain::csv::{Dialect, isbn_cell};
 use domain::{ItemId, Problem};
 use shop::Shop;

@@ -1,9 +1,9 @@
 //! The parts of the page "Purchasing". This module does no I/O.
 
 use super::form::SupplyForm;
-use crate::access::Desk;
 use crate::orders::badges::Badge;
 use askama::Template;
+use desk_frame::access::Desk;
 use domain::discount::RegularPrice;
 use domain::supplier::Supplier;
 use domain::supply::Supply;

@@ -1,14 +1,14 @@
 //! `/desk/to-order/titles/{id}`: the orders that wait for one title, and what staff do when it is late.
 
-use crate::access::{Desk, Pairs, Seller, SellerForm};
 use crate::orders::order_numbers;
 use crate::orders::outcome::refusal;
 use crate::orders::untold::{self, Silence};
-use crate::page::{DeskFrame, Notice, PageResult, Section};
 use crate::scan::encode;
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
 use askama::Template;
+use desk_frame::access::{Desk, Pairs, Seller, SellerForm};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section};
 use domain::calendar::{Date, add_days, parse_day};
 use domain::supplier::Supplier;
 use domain::waiting::{AwaitedLine, Expectation};

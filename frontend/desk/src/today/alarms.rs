@@ -1,10 +1,10 @@
 //! What goes wrong until somebody acts, each with a link to the place where it is put right.
 
 use super::work::Work;
-use crate::access::Desk;
-use crate::backup_warnings;
 use crate::orders::{document_warnings, online, work_lists};
-use crate::setup;
+use desk_frame::access::Desk;
+use desk_frame::backup_warnings;
+use desk_frame::setup;
 use domain::ItemState;
 use domain::calendar::{Date, add_days};
 use domain::money::currency_code;

@@ -1,9 +1,9 @@
 //! `/desk/today/lost-payments`: the online payments that a restore has left without an order.
 
-use crate::access::{Desk, Seller};
 use crate::orders::online::charge_href;
-use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
+use desk_frame::access::{Desk, Seller};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use payments::Failure;
 use shop::orders::payment_provider::lost::{LostPayment, LostPaymentsError};
 

@@ -1,8 +1,8 @@
 //! The titles whose last copy was sold in the last days.
 
-use crate::access::Desk;
-use crate::reports::period::last_days;
 use crate::reports::sellers::SoldTitle;
+use desk_frame::access::Desk;
+use desk_frame::reports::period::last_days;
 use domain::Problem;
 
 const DAYS: i32 = 7;

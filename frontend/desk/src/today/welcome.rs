@@ -1,6 +1,6 @@
 //! The first questions to the owner of a new shop: its name and its country.
 
-use crate::access::Desk;
+use desk_frame::access::Desk;
 use settings::Setting;
 use settings::proposals::default_country;
 use text::countries;

@@ -1,9 +1,9 @@
 //! The orders that wait for staff: how many each list has, and the oldest to pack.
 
-use crate::access::Desk;
 use crate::orders::row::OrderRow;
 use crate::orders::{put_aside, work_lists};
 use crate::to_order::SupplyTab;
+use desk_frame::access::Desk;
 use domain::{MINUTE_MS, Problem};
 use order_rules::online_payment::automatic_refund;
 use order_rules::tasks::ToDo;

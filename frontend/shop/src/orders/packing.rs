@@ -9,43 +9,61 @@ use domain::online_payment::PaymentEvent;
 use domain::order::Order;
 use domain::tracking::{Tracking, TrackingChange};
 use domain::{Fulfilment, ItemId, OperatorName, Problem, ProblemKind};
+use order_rules::delays::split_progress;
 use order_rules::events::takes_tracking;
 use order_rules::listing::{Page, Tab};
-use order_rules::step_obstacle::{Prohibition, StepObstacle, is_stopped_as_test, step_obstacle};
-use order_rules::uncollected;
+use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, is_stopped_as_test, step_obstacle};
+use order_rules::{balances, online_payment, uncollected};
 use settings::ShopSettings;
 
 /// The number of shipped orders in which the usual carrier is looked for.
 const RECENT_ORDERS: u32 = 50;
 
-/// A step that a member of staff takes on the page of an order.
+/// What a page or a program knew about an order when it asked for a step.
+#[derive(Clone, Copy, Default)]
+pub struct ShownOrder {
+    /// The [`copies_to_pack`]. If they have changed, the parcel may contain a book that the customer no longer wants.
+    pub copies: Option<u32>,
+    /// The [`split_progress`].
+    pub split: Option<usize>,
+    /// The [`payment_doubt`]; `None` if there was no warning.
+    pub doubt: Option<u64>,
+}
+
+/// A step that a member of staff takes with an order.
 #[derive(Clone, Copy)]
 pub struct StaffStep<'a> {
     pub order: &'a Order,
-    /// The [`copies_to_pack`] that the page showed.
-    pub shown_copies: Option<u32>,
+    /// `None` if nothing can have gone stale, as in a sale at the counter.
+    pub shown: Option<ShownOrder>,
     /// The member of staff.
     pub by: &'a OperatorName,
 }
 
 impl<'a> StaffStep<'a> {
-    /// A step of a caller that has shown no copies.
     pub const fn new(order: &'a Order, by: &'a OperatorName) -> Self {
-        Self { order, shown_copies: None, by }
+        Self { order, shown: None, by }
     }
 
-    /// If the copies have changed, the parcel may contain a book that the customer no longer wants.
-    fn has_other_copies(self) -> bool {
-        self.shown_copies.is_some_and(|copies| copies != copies_to_pack(self.order))
+    /// A step of a caller that has shown at most the copies, and no warning.
+    pub fn from_copies(order: &'a Order, copies: Option<u32>, by: &'a OperatorName) -> Self {
+        Self { order, shown: Some(ShownOrder { copies, ..ShownOrder::default() }), by }
+    }
+
+    /// Fails if the order has changed since it was shown, so that staff look at it again.
+    fn check_shown(self, to: Fulfilment) -> Result<(), Problem> {
+        let Some(shown) = self.shown else { return Ok(()) };
+        let is_stale = shown.copies.is_some_and(|copies| copies != copies_to_pack(self.order))
+            || shown.split.is_some_and(|split| split != split_progress(self.order))
+            || payment_doubt(self.order, to).is_some_and(|cents| shown.doubt != Some(cents));
+        if is_stale { Err(Problem::definite(ProblemKind::OrderChanged, "")) } else { Ok(()) }
     }
 }
 
 impl OrderService {
     /// Brings an order into another state, and returns it.
     pub async fn advance_order(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
-        if step.has_other_copies() {
-            return Err(Problem::definite(ProblemKind::OrderChanged, ""));
-        }
+        step.check_shown(to)?;
         self.check_real_money(step.order, to)?;
         let is_reviewed = self.review_payment(step.order, to).await?;
         if to == Fulfilment::Packed {
@@ -92,8 +110,9 @@ impl OrderService {
 
     /// Marks an order as shipped or collected. The tracking is recorded first, because the step releases the customer's mail.
     pub async fn ship_order(&self, step: StaffStep<'_>, tracking: Option<Tracking>) -> Result<Order, Problem> {
+        step.check_shown(Fulfilment::Shipped)?;
         self.check_real_money(step.order, Fulfilment::Shipped)?;
-        if tracking.is_some() && !step.has_other_copies() {
+        if tracking.is_some() {
             self.record_tracking(step.order, tracking, step.by).await?;
         }
         self.advance_order(step, Fulfilment::Shipped).await
@@ -169,15 +188,18 @@ impl OrderService {
     /// Records the payment of what is open, and marks the order as collected. After a failure in between, the same call does
     /// the rest.
     pub async fn hand_over_against(&self, step: StaffStep<'_>, payment: Booking) -> Result<Order, Problem> {
+        step.check_shown(Fulfilment::Shipped)?;
         let is_repetition = step.order.has_event(&EventKind::Booked(payment));
         let is_as_shown =
             step.order.fulfilment() == Fulfilment::Packed && payment.cents == step.order.payment_due_cents();
-        if step.has_other_copies() || !(is_repetition || is_as_shown) {
+        if !(is_repetition || is_as_shown) {
             return Err(Problem::definite(ProblemKind::OrderChanged, ""));
         }
         self.check_real_money(step.order, Fulfilment::Shipped)?;
         let order = self.record_booking(step.order, payment, step.by).await?;
-        self.advance_order(StaffStep { order: &order, ..step }, Fulfilment::Shipped).await
+        // The payment itself may have changed the amount in doubt.
+        let shown = step.shown.map(|shown| ShownOrder { doubt: payment_doubt(&order, Fulfilment::Shipped), ..shown });
+        self.advance_order(StaffStep { order: &order, shown, ..step }, Fulfilment::Shipped).await
     }
 
     /// Records who brought an order into its state. The step is taken, so a failure only leaves it without a name.
@@ -197,6 +219,13 @@ pub fn cents_on_delivery(order: &Order) -> Option<u64> {
 /// Returns the number of copies that the customer still wants. Forms send it back, so that staff notice a change while they pack.
 pub fn copies_to_pack(order: &Order) -> u32 {
     order.lines.iter().map(|line| order.wanted_units(line.item)).sum()
+}
+
+/// Returns the cents that have gone back, if a step needs a look at the payment. Its form names them, so that a page from
+/// before the warning takes no step.
+pub fn payment_doubt(order: &Order, to: Fulfilment) -> Option<u64> {
+    (step_obstacle(order, to) == Some(StepObstacle::Warning(Warning::PaymentInDoubt)))
+        .then(|| online_payment::lost_cents(order) + balances::unpaid_card_cents(order))
 }
 
 /// Returns the day until which the shop keeps an order that is ready for collection; `None` for any other, and for one that

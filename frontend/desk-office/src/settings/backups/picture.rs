@@ -1,7 +1,7 @@
 //! The part of the page about backups that is updated while one runs: their state and their files, in words.
 
 use askama::Template;
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use domain::calendar::Zone;
 use domain::{DAY_S, HOUR_S, MINUTE_MS};
 use operations::backups::{BackupFault, BackupFile, BackupOverview, BackupStage};

@@ -1,7 +1,7 @@
 //! The section about the off-site copy on the page of backups.
 
 use askama::Template;
-use desk::access::Desk;
+use desk_frame::access::Desk;
 use operations::offsite_copy::{Failure, OffsiteCopy, RecoveryFile, Setup, Target, explain};
 use text::Texts;
 

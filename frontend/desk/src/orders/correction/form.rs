@@ -2,7 +2,7 @@
 
 use super::Values;
 use super::preview::part_name;
-use crate::access::Desk;
+use desk_frame::access::Desk;
 use domain::ItemId;
 use domain::correction::{CreditReason, ReissueReason, RemovalReason};
 use domain::customer_edit::CustomerPart;

@@ -2,12 +2,12 @@
 
 use super::query::{ListQuery, handover_value, payment_value};
 use super::sold_titles::SoldTitles;
-use crate::access::Seller;
-use crate::csv;
 use crate::orders::row;
-use crate::page::PageResult;
-use crate::reports::files::decimal;
 use actix_web::web::Bytes;
+use desk_frame::access::Seller;
+use desk_frame::csv;
+use desk_frame::csv::decimal;
+use desk_frame::page::PageResult;
 use domain::billing::{Document, signed};
 use domain::csv::Dialect;
 use domain::event::Disposal;

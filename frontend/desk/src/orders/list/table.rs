@@ -2,10 +2,10 @@
 
 use super::pager::Pager;
 use super::query::{ListQuery, PAGE_SIZE};
-use crate::access::Desk;
 use crate::orders::bulk::selection::OmissionCause;
 use crate::orders::row::OrderRow;
 use crate::orders::{fakes, parcels};
+use desk_frame::access::Desk;
 use domain::Fulfilment;
 use domain::Problem;
 use order_rules::unpaid::may_be_fake;

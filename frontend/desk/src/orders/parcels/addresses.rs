@@ -3,11 +3,11 @@
 //! Royal Mail's Click & Drop and Pirate Ship both let their user match columns to fields. Click & Drop needs a name, an address
 //! line, a city and a postcode, and takes a country by its full name and a phone number as digits.
 
-use crate::access::Seller;
-use crate::csv;
 use crate::orders::bulk::selection::{OmissionCause, SelectionQuery};
-use crate::page::PageResult;
-use crate::reports::files::decimal;
+use desk_frame::access::Seller;
+use desk_frame::csv;
+use desk_frame::csv::decimal;
+use desk_frame::page::PageResult;
 use domain::billing::{goods_cents, signed};
 use domain::csv::Dialect;
 use domain::customer::PersonalText;

@@ -5,12 +5,12 @@
 
 use super::ParcelsPage;
 use super::tracking_file::{self, COLUMNS, Parcel};
-use crate::access::{Pairs, SellerForm, SellerUpload};
 use crate::orders::bulk::selection::{self, CONCURRENCY, Omission, OmissionCause, format_numbers};
-use crate::page::{DeskFrame, Notice, PageResult, Section, ok_page};
-use crate::upload::table::{ReadingForm, TableUpload};
 use askama::Template;
 use book_files::plain_table::Subject;
+use desk_frame::access::{Pairs, SellerForm, SellerUpload};
+use desk_frame::page::{DeskFrame, Notice, PageResult, Section, ok_page};
+use desk_frame::upload::table::{ReadingForm, TableUpload};
 use domain::order::Order;
 use domain::tracking::Tracking;
 use domain::{Fulfilment, OperatorName, OrderNumber};
@@ -228,9 +228,7 @@ async fn ship_parcel(shop: &Shop, parcel: &Confirmation, by: &OperatorName) -> R
     let result = if order.fulfilment() == Fulfilment::Shipped {
         shop.orders.record_tracking(&order, tracking, by).await
     } else {
-        shop.orders
-            .ship_order(StaffStep { shown_copies: Some(parcel.copies), ..StaffStep::new(&order, by) }, tracking)
-            .await
+        shop.orders.ship_order(StaffStep::from_copies(&order, Some(parcel.copies), by), tracking).await
     };
     result.map(drop).map_err(|problem| omission(OmissionCause::from_problem(&problem)))
 }

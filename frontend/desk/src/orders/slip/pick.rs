@@ -1,11 +1,11 @@
 //! `/desk/orders/pick`: the books to take from the shelves, for all orders to pack or for selected ones.
 
-use crate::access::{Desk, Seller};
 use crate::orders::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use crate::orders::list::query::ListQuery;
 use crate::orders::work_lists::{self, format_position};
-use crate::page::{DeskFrame, PageResult, Section, ok_page};
 use askama::Template;
+use desk_frame::access::{Desk, Seller};
+use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::order::Order;
 use domain::shelf::ShelfKey;
 use domain::{Fulfilment, ItemId, OrderNumber};

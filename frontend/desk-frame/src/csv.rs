@@ -6,6 +6,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
 use domain::calendar::Zone;
 use domain::csv::{BYTE_ORDER_MARK, Dialect};
+use domain::money::has_decimals;
 use futures::{Stream, StreamExt as _, stream};
 use serde::Deserialize;
 use serve::input::parse_pairs;
@@ -28,8 +29,17 @@ pub fn local_time(zone: &Zone, ms: u64) -> String {
     zone.local_time(ms).strftime("%Y-%m-%d %H:%M:%S").to_string()
 }
 
+/// Formats cents for a spreadsheet: `-12.50`, and `1234` for yen.
+pub fn decimal(cents: i64, currency: &str) -> String {
+    let whole = format!("{}{}", if cents < 0 { "-" } else { "" }, cents.abs() / 100);
+    match cents.abs() % 100 {
+        0 if !has_decimals(currency) => whole,
+        hundredths => format!("{whole}.{hundredths:02}"),
+    }
+}
+
 /// Returns the cell of a property that few rows have.
-pub(super) const fn flag(is_set: bool) -> &'static str {
+pub const fn flag(is_set: bool) -> &'static str {
     if is_set { "yes" } else { "" }
 }
 

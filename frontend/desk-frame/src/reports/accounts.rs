@@ -1,85 +1,19 @@
-//! `/desk/reports/{file}`: the takings, documents, payments and reorder list of a period, as CSV.
+//! The takings, documents, taxes and payments of a period, as CSV.
 
-use super::period::ReportQuery;
-use crate::access::Administrator;
-use crate::page::PageResult;
-use crate::{csv, gift_cards};
-use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
+use crate::csv::{self, decimal};
+use domain::Problem;
 use domain::billing::DocumentKind;
 use domain::booking::{Direction, Method};
-use domain::csv::{Dialect, isbn_cell};
-use domain::money::has_decimals;
+use domain::csv::Dialect;
 use domain::tax::Exemption;
-use domain::{Problem, ProblemKind};
 use futures::{StreamExt, TryStreamExt, stream};
 use order_rules::report::{Period, PlaceOfSupply, Report, Takings, TaxedAmount};
-use serve::input::parse_pairs;
 use settings::payment_method;
 use shop::Shop;
-use shop::books::browse::Book;
 use std::collections::BTreeMap;
-use std::sync::Arc;
-use text::Texts;
 
 /// Maximum recipients that are read at once.
 const MAX_LOOKUPS: usize = 16;
-
-pub(crate) async fn download(Administrator(desk): Administrator, file: Path<String>) -> PageResult {
-    Ok(respond(desk.shop, &file, &desk.request, desk.texts).await?)
-}
-
-/// The names that [`respond`] knows.
-pub const NAMES: [&str; 10] = [
-    "takings.csv",
-    "invoices.csv",
-    "payments.csv",
-    "zip-codes.csv",
-    "titles.csv",
-    "stock.csv",
-    "reorder.csv",
-    "till-books.csv",
-    "accounts.zip",
-    "gift-cards.csv",
-];
-
-/// Returns a report, for the period and with the separator in the request's query.
-pub async fn respond(
-    shop: Data<Shop>,
-    file: &str,
-    request: &HttpRequest,
-    texts: Texts,
-) -> Result<HttpResponse, Problem> {
-    let query: ReportQuery = parse_pairs(request.query_string().as_bytes())?;
-    let settings = shop.settings.loaded().await?;
-    let period =
-        query.period(&settings).ok_or_else(|| Problem::invalid("from", texts.desk_reports().invalid_period()))?;
-    let report = shop.order_reader.report(&period);
-    let dialect = csv::dialect(request)?;
-    let table = match file {
-        "takings.csv" => takings(dialect, &report.await?, &shop.currency),
-        "invoices.csv" => invoices(&shop, dialect, &report.await?).await?,
-        "payments.csv" => payments(dialect, &report.await?, &period, &shop.currency),
-        "zip-codes.csv" => zip_codes(&shop, dialect, &report.await?).await?,
-        "titles.csv" => super::titles::table(&shop, dialect, &report.await?.by_title).await?,
-        "gift-cards.csv" => {
-            gift_cards::report::table(dialect, &shop.gift_cards.report(&period).await?, &period, &shop.currency)
-        }
-        "stock.csv" => return super::stock::download(shop.clone(), dialect).await,
-        "till-books.csv" => return crate::till::export::file(shop.clone(), texts, dialect).await,
-        "accounts.zip" => return super::archive::download(shop.clone(), texts, dialect, &period).await,
-        "reorder.csv" => {
-            let report = report.await?;
-            let mut gone = report.sold.clone();
-            for item in report.written_off.keys() {
-                gone.entry(*item).or_default();
-            }
-            reorder(dialect, &shop.order_reader.best_sellers(&gone, usize::MAX).await?, &report)
-        }
-        _ => return Err(Problem::definite(ProblemKind::NoSuchReport, "There is no such report.")),
-    };
-    Ok(csv::file(file, stream::iter([Ok(table.into())])))
-}
 
 /// New columns go at the end, because programs may read them by position.
 const AMOUNT_COLUMNS: [&str; 9] =
@@ -105,15 +39,6 @@ fn amount_cells(
         payment.into(),
         tax.and_then(|tax| tax.exemption).map_or_default(Exemption::as_str).into(),
     ]
-}
-
-/// Formats cents for a spreadsheet: `-12.50`, and `1234` for yen.
-pub(crate) fn decimal(cents: i64, currency: &str) -> String {
-    let whole = format!("{}{}", if cents < 0 { "-" } else { "" }, cents.abs() / 100);
-    match cents.abs() % 100 {
-        0 if !has_decimals(currency) => whole,
-        hundredths => format!("{whole}.{hundredths:02}"),
-    }
 }
 
 pub(super) fn takings(dialect: Dialect, report: &Report, currency: &str) -> String {
@@ -268,25 +193,6 @@ pub(super) fn payments(dialect: Dialect, report: &Report, period: &Period, curre
             csv::flag(matches!(payment.booking.method, Some(Method::Cash | Method::Card))),
             csv::flag(payment.is_test),
             csv::flag(payment.is_for_gift_card),
-        ]);
-    }
-    table
-}
-
-fn reorder(dialect: Dialect, sold: &[(Arc<Book>, u64)], report: &Report) -> String {
-    let mut table = dialect.row(["id", "isbn", "title", "authors", "publisher", "sold", "left", "written_off"]);
-    for (book, copies) in sold.iter().filter(|(book, _)| book.state().is_new()) {
-        let book = book.state();
-
-        table += &dialect.row([
-            book.id.to_string().as_str(),
-            &isbn_cell(book.isbn.value),
-            &book.title.value,
-            &book.authors.value,
-            &book.publisher.value,
-            &copies.to_string(),
-            &book.count().to_string(),
-            &report.written_off.get(&book.id).unwrap_or(&0).to_string(),
         ]);
     }
     table

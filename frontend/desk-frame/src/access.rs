@@ -3,9 +3,9 @@
 //! An administrator may do all that a seller may. A body comes only from the same extractor, which has then checked the form's
 //! token. The route table accepts no other way to a body: see [`crate::endpoint`].
 
-use crate::refusal::own_address;
-use crate::sign_in;
-use crate::upload::{CommonRules, Upload, UploadRules};
+use crate::paths::{own_address, sign_in_href};
+use crate::upload::{CommonRules, Upload};
+use actix_multipart::{Multipart, MultipartError};
 use actix_web::dev::Payload;
 use actix_web::error::InternalError;
 use actix_web::web::Data;
@@ -22,6 +22,7 @@ use shop::people::accounts::staff::{self as staff_accounts, Role};
 use shop::people::staff_sessions::{COOKIE, OperatorSession};
 use std::future::{Ready, ready};
 use std::sync::Arc;
+use std::time::Duration;
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::see_other;
@@ -90,7 +91,7 @@ impl Desk {
     }
 
     /// Checks that a form comes from a page of this session.
-    pub(crate) fn check_token(&self, token: &str) -> Result<(), Problem> {
+    fn check_token(&self, token: &str) -> Result<(), Problem> {
         if self.shop.people.staff.gate.is_form_token(&self.session, token) { Ok(()) } else { Err(wrong_token()) }
     }
 }
@@ -112,6 +113,24 @@ pub struct AdministratorForm<T = NoFields>(pub Desk, pub T);
 pub struct SellerUpload<R = CommonRules>(pub Desk, pub Upload<R>);
 
 pub struct AdministratorUpload<R = CommonRules>(pub Desk, pub Upload<R>);
+
+/// What differs between forms with files before their handlers run.
+pub trait UploadRules {
+    /// Maximum time until the form has arrived over a slow connection.
+    const MAX_TIME: Duration;
+
+    /// Returns the error for a body that can't be read.
+    fn unreadable(texts: Texts, error: &MultipartError) -> Problem;
+}
+
+impl UploadRules for CommonRules {
+    const MAX_TIME: Duration = Duration::from_mins(5);
+
+    /// A body that can't be read has no token.
+    fn unreadable(_: Texts, _: &MultipartError) -> Problem {
+        wrong_token()
+    }
+}
 
 /// An extractor that checks the role and, if it reads a body, the token.
 pub trait Access: FromRequest {}
@@ -173,7 +192,7 @@ pub fn needs_administrator() -> Problem {
     Problem::definite(ProblemKind::WrongRole, "Only an administrator can do this.")
 }
 
-pub(crate) fn wrong_token() -> Problem {
+fn wrong_token() -> Problem {
     Problem::definite(ProblemKind::WrongToken, "This form does not belong to your session.").with_status(403)
 }
 
@@ -197,7 +216,7 @@ fn admit_to_page(request: &HttpRequest, required: Role) -> Result<Desk, Error> {
     if !request.method().is_safe() {
         return Err(PageRefusal::from(wrong_token()).into());
     }
-    let redirect = || InternalError::from_response("no session", see_other(&sign_in::href(own_address(request))));
+    let redirect = || InternalError::from_response("no session", see_other(&sign_in_href(own_address(request))));
     Ok(admit(request, required)?.ok_or_else(redirect)?)
 }
 
@@ -217,7 +236,11 @@ async fn open_upload<R: UploadRules>(
     required: Role,
 ) -> Result<(Desk, Upload<R>), Error> {
     let desk = admit_to_form(request, required)?;
-    let upload = Upload::open(&desk, payload).await.map_err(PageRefusal::from)?;
+    let opened = Upload::open(Multipart::new(request.headers(), payload), desk.texts).await;
+    let opened = opened.map_err(|error| PageRefusal::from(R::unreadable(desk.texts, &error)))?;
+    let (token, upload) = opened.ok_or_else(|| PageRefusal::from(wrong_token()))?;
+    desk.check_token(&String::from_utf8_lossy(&token)).map_err(PageRefusal::from)?;
+    serve::arrives_within(request, R::MAX_TIME);
     Ok((desk, upload))
 }
 

@@ -1,50 +1,14 @@
-//! The sales of a period by title, as CSV, and the totals of its discounts.
+//! The sales of a period by title and the list for reordering, as CSV.
 
-use super::files::decimal;
+use crate::csv::decimal;
 use domain::Problem;
 use domain::billing::signed;
 use domain::csv::{Dialect, isbn_cell};
-use order_rules::report::{Sales, SalesByTitle};
+use order_rules::report::{Report, Sales, SalesByTitle};
 use shop::Shop;
+use shop::books::browse::Book;
 use std::cmp::Reverse;
-use text::Texts;
-
-/// The discounts of a period, as text.
-pub(super) struct Discounts {
-    /// What all of them have taken off.
-    pub(super) total: String,
-    pub(super) rows: Vec<DiscountRow>,
-    /// What sale prices have taken off, if anything.
-    pub(super) of_sales: Option<String>,
-}
-
-pub(super) struct DiscountRow {
-    pub(super) name: String,
-    pub(super) orders: String,
-    pub(super) sales: String,
-    pub(super) discount: String,
-}
-
-impl Discounts {
-    /// `None` for a period without any.
-    pub(super) fn new(texts: Texts, currency: &str, report: &SalesByTitle) -> Option<Self> {
-        let titles = report.titles.values().flat_map(|title| [title.web, title.counter]);
-        let all_cents: u64 = titles.chain([report.deliveries]).map(|sales| sales.discount_cents).sum();
-        let sale_cents = all_cents.saturating_sub(report.discounts.iter().map(|total| total.discount_cents).sum());
-        let rows = report.discounts.iter().map(|total| DiscountRow {
-            name: texts.discount_name(&total.name),
-            orders: texts.desk_reports().orders(total.orders),
-            sales: texts.money(total.sales_cents, currency),
-            discount: texts.money(total.discount_cents, currency),
-        });
-        let of_sales = (sale_cents > 0).then(|| texts.money(sale_cents, currency));
-        (of_sales.is_some() || !report.discounts.is_empty()).then(|| Self {
-            total: texts.money(all_cents, currency),
-            rows: rows.collect(),
-            of_sales,
-        })
-    }
-}
+use std::sync::Arc;
 
 /// A title has a row for the web and one for the counter, the highest net amount first. The last row has the deliveries, so that
 /// the file adds up to the sales of the period.
@@ -80,4 +44,23 @@ pub(super) async fn table(shop: &Shop, dialect: Dialect, report: &SalesByTitle) 
         table += &dialect.row(cells.into_iter().chain(figures(report.deliveries)));
     }
     Ok(table)
+}
+
+pub(super) fn reorder(dialect: Dialect, sold: &[(Arc<Book>, u64)], report: &Report) -> String {
+    let mut table = dialect.row(["id", "isbn", "title", "authors", "publisher", "sold", "left", "written_off"]);
+    for (book, copies) in sold.iter().filter(|(book, _)| book.state().is_new()) {
+        let book = book.state();
+
+        table += &dialect.row([
+            book.id.to_string().as_str(),
+            &isbn_cell(book.isbn.value),
+            &book.title.value,
+            &book.authors.value,
+            &book.publisher.value,
+            &copies.to_string(),
+            &book.count().to_string(),
+            &report.written_off.get(&book.id).unwrap_or(&0).to_string(),
+        ]);
+    }
+    table
 }

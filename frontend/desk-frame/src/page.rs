@@ -62,14 +62,12 @@ impl Section {
         let (href, name, icon, badge) = match self {
             Self::Today => ("/desk/today", texts.today(), Icon::Today, None),
             Self::Orders => ("/desk/orders", texts.orders(), Icon::Orders, badge("orders", texts.orders_badge())),
-            Self::ToOrder => {
-                (crate::to_order::PATH, supply.to_order(), Icon::Parcel, badge("to_order", supply.badge()))
-            }
+            Self::ToOrder => ("/desk/to-order", supply.to_order(), Icon::Parcel, badge("to_order", supply.badge())),
             Self::Scan => ("/desk/scan", texts.scan(), Icon::Scan, None),
             Self::PhoneOrder => ("/desk/scan?mode=phone", texts.phone_order(), Icon::Phone, None),
             Self::Till => (crate::till::PATH, texts.till_import(), Icon::Receipt, None),
             Self::Books => ("/desk/books", texts.books(), Icon::Book, None),
-            Self::GiftCards => (crate::gift_cards::PATH, gift_cards.title(), Icon::Gift, None),
+            Self::GiftCards => ("/desk/gift-cards", gift_cards.title(), Icon::Gift, None),
             Self::Discounts => ("/desk/discounts", discounts.title(), Icon::Tag, None),
             Self::Pages => ("/desk/pages", pages.title(), Icon::Document, None),
             Self::Newsletter => ("/desk/newsletter", newsletter.title(), Icon::Mail, None),
@@ -125,7 +123,7 @@ pub struct DeskFrame {
     /// Whether the shop has cart replicas, which store its pages and the newsletter's list.
     pub has_pages: bool,
     /// Whether the till's sales arrive by themselves.
-    pub(crate) has_square_link: bool,
+    pub has_square_link: bool,
     /// How online payments are tried; `None` if they move real money, or are off.
     payment_trial: Option<PaymentTrial>,
 }
@@ -169,7 +167,8 @@ impl Desk {
 
 impl DeskFrame {
     /// Sets the text in the search box.
-    pub(crate) fn searching(self, query: &str) -> Self {
+    #[must_use]
+    pub fn searching(self, query: &str) -> Self {
         Self { frame: self.frame.searching(query), ..self }
     }
 

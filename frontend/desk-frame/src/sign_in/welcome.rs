@@ -1,8 +1,9 @@
 //! `/desk/welcome`: the page behind the link of `bookend up`, which creates the first administrator.
 
-use super::{FormError, HOME, authenticate, enter, parse_name, parse_password};
+use super::{FormError, authenticate, enter, parse_name, parse_password};
 use crate::access::Desk;
 use crate::page::{PageResult, plain_frame};
+use crate::paths::HOME;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};

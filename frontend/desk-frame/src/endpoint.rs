@@ -11,7 +11,7 @@ use serve::input::Query;
 
 /// The arguments that a handler of the desk may have.
 #[diagnostic::on_unimplemented(
-    note = "a desk handler takes an extractor of `desk::access` first, and then only `Path`, `Query` and `Data`"
+    note = "a desk handler takes an extractor of `desk_frame::access` first, and then only `Path`, `Query` and `Data`"
 )]
 pub trait DeskArguments: FromRequest + 'static {}
 

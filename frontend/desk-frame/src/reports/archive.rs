@@ -3,7 +3,7 @@
 //! Each document is sent as soon as it is written. The file has no folders, which DATEV's upload refuses, and no times, so the same
 //! documents give the same bytes.
 
-use super::files;
+use super::{accounts, gift_cards};
 use actix_web::HttpResponse;
 use actix_web::http::header::ContentDisposition;
 use actix_web::web::{Bytes, Data};
@@ -67,17 +67,17 @@ pub(super) async fn download(
     let is_stale = shop.order_reader.counts().await?.stale;
     let report = shop.order_reader.report(period).await?;
     let mut tables = vec![
-        ("invoices.csv", files::invoices(&shop, dialect, &report).await?),
-        ("payments.csv", files::payments(dialect, &report, period, &shop.currency)),
-        ("tax.csv", files::tax(dialect, &report, &shop.currency)),
-        ("takings.csv", files::takings(dialect, &report, &shop.currency)),
+        ("invoices.csv", accounts::invoices(&shop, dialect, &report).await?),
+        ("payments.csv", accounts::payments(dialect, &report, period, &shop.currency)),
+        ("tax.csv", accounts::tax(dialect, &report, &shop.currency)),
+        ("takings.csv", accounts::takings(dialect, &report, &shop.currency)),
     ];
     if shop.settings.current().is_american() {
-        tables.push(("zip-codes.csv", files::zip_codes(&shop, dialect, &report).await?));
+        tables.push(("zip-codes.csv", accounts::zip_codes(&shop, dialect, &report).await?));
     }
     if shop.settings.current().has_gift_cards() {
         let cards = shop.gift_cards.report(period).await?;
-        tables.push(("gift-cards.csv", crate::gift_cards::report::table(dialect, &cards, period, &shop.currency)));
+        tables.push(("gift-cards.csv", gift_cards::table(dialect, &cards, period, &shop.currency)));
     }
     let tables = stream::iter(tables)
         .map(|(name, table)| Ok((name.to_owned(), Some(format!("{BYTE_ORDER_MARK}{table}").into_bytes()))));

@@ -4,6 +4,7 @@ pub(crate) mod welcome;
 
 use crate::access::{Desk, SellerForm};
 use crate::page::{PageResult, plain_frame};
+use crate::paths::{SIGN_IN, destination};
 use actix_web::http::StatusCode;
 use actix_web::http::header::{HeaderName, HeaderValue, RETRY_AFTER};
 use actix_web::web::Data;
@@ -11,7 +12,6 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::account::Password;
 use domain::{OperatorName, Problem, ProblemKind};
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::{Form, Query};
@@ -21,15 +21,7 @@ use shop::people::staff_sessions::{DeskSignInError, Gate, OperatorSession};
 use text::Texts;
 use uuid::Uuid;
 use web::page::{Frame, private_page, see_other};
-use web::paths::is_under;
 use web::visitor;
-
-/// The sign-in page.
-pub(crate) const PATH: &str = "/desk/sign-in";
-/// The page after signing in, unless another one was asked for.
-pub(crate) const HOME: &str = "/desk/today";
-/// The characters that are encoded in `next`.
-const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'.');
 
 #[derive(Template)]
 #[template(path = "pages/desk/sign_in.html")]
@@ -81,28 +73,6 @@ pub(crate) struct DeskSignInForm {
     next: String,
 }
 
-/// Returns the address of the sign-in page that leads on to `next`.
-pub(crate) fn href(next: Option<&str>) -> String {
-    // The manual and `bookend up` name `/desk` as the way in, so it asks for no page in particular.
-    match next.map(destination) {
-        None | Some(HOME | "/desk") => PATH.to_owned(),
-        Some(next) => format!("{PATH}?next={}", utf8_percent_encode(next, ENCODED)),
-    }
-}
-
-/// Whether a link or a redirect may lead to this address: it is at the desk, and fits into a header.
-pub(crate) fn is_desk_page(address: &str) -> bool {
-    let path = address.split('?').next().unwrap_or_default();
-    is_under(path, &["/desk"])
-        && path != PATH
-        && !path.contains("..")
-        && address.bytes().all(|byte| byte.is_ascii_graphic())
-}
-
-fn destination(next: &str) -> &str {
-    if is_desk_page(next) { next } else { HOME }
-}
-
 /// Parses the name of a person or a token.
 ///
 /// # Errors
@@ -125,7 +95,7 @@ pub fn enter(shop: &Shop, request: &HttpRequest, session: &OperatorSession, next
 pub fn enter_with_token(shop: &Shop, request: &HttpRequest, name: &str, token: &str, next: &str) -> HttpResponse {
     let (who, from) = (name.parse().unwrap_or_default(), visitor::address(request));
     let session = shop.people.staff.gate.sign_in(token, who, from, Uuid::new_v4(), clock::now_ms(), clock::steady_ms());
-    session.map_or_else(|_| see_other(PATH), |session| enter(shop, request, &session, next))
+    session.map_or_else(|_| see_other(SIGN_IN), |session| enter(shop, request, &session, next))
 }
 
 fn render(request: &HttpRequest, status: StatusCode, name: &str, next: &str, error: FormError) -> HttpResponse {
@@ -201,7 +171,7 @@ pub(crate) async fn sign_in(shop: Data<Shop>, request: HttpRequest, Form(form): 
 pub(crate) async fn sign_out(SellerForm(desk, _): SellerForm) -> PageResult {
     desk.shop.people.staff.sign_outs.end(&desk.session).await;
     tracing::info!(operator = desk.session.name(), "signed out of the desk");
-    Ok(visitor::with_cookie(see_other(PATH), &Gate::ended(visitor::is_https(&desk.request))))
+    Ok(visitor::with_cookie(see_other(SIGN_IN), &Gate::ended(visitor::is_https(&desk.request))))
 }
 
 /// Parses the new password of the account with this name.
@@ -215,21 +185,5 @@ pub fn parse_password(shop: &Shop, texts: Texts, name: &OperatorName, password: 
         Err(FormError::new("password", texts.accounts().common_password()))
     } else {
         Ok(parsed)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn signing_in_leads_only_to_pages_of_the_desk() {
-        assert_eq!(
-            href(Some("/desk/orders?q=a%20b&page=2")),
-            "/desk/sign-in?next=/desk/orders%3Fq%3Da%2520b%26page%3D2"
-        );
-        for other in ["", "/desk", "/cart", "//example.org/desk", "/desktop", "/desk/../cart", "/desk/\n", PATH] {
-            assert_eq!(href(Some(other)), PATH, "{other:?}");
-        }
     }
 }

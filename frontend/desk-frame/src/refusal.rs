@@ -2,7 +2,7 @@
 
 use crate::access::Desk;
 use crate::page::{DeskFrame, Section, plain_frame};
-use crate::sign_in;
+use crate::paths::{HOME, is_desk_page, own_address, sign_in_href};
 use actix_web::body::{BoxBody, MessageBody};
 use actix_web::dev::{ServiceRequest, ServiceResponse};
 use actix_web::http::header::REFERER;
@@ -56,15 +56,10 @@ where
     Ok(with_page_by(response, page))
 }
 
-/// Returns the address of a request that can be repeated by a link.
-pub(crate) fn own_address(request: &HttpRequest) -> Option<&str> {
-    request.method().is_safe().then_some(request.uri().path_and_query()?.as_str())
-}
-
 /// Returns the page of the desk from which the request came.
 fn previous_page(request: &HttpRequest) -> Option<&str> {
     let referrer = request.headers().get(REFERER)?.to_str().ok()?;
-    path_in_shop(request, referrer).filter(|path| sign_in::is_desk_page(path) && own_address(request) != Some(*path))
+    path_in_shop(request, referrer).filter(|path| is_desk_page(path) && own_address(request) != Some(*path))
 }
 
 fn page(refusal: &PageRefusal, request: &HttpRequest) -> HttpResponse {
@@ -88,13 +83,13 @@ fn page(refusal: &PageRefusal, request: &HttpRequest) -> HttpResponse {
 fn links(texts: Texts, refusal: &PageRefusal, request: &HttpRequest) -> Vec<Link> {
     let previous = previous_page(request);
     if refusal.problem().kind == ProblemKind::NotSignedIn {
-        return vec![Link::new(sign_in::href(previous), texts.layout().sign_in())];
+        return vec![Link::new(sign_in_href(previous), texts.layout().sign_in())];
     }
     let reload = own_address(request).filter(|_| refusal.problem().status == 503);
     let links = [
         (reload, texts.layout().try_again()),
         (refusal.way_back().or(previous), texts.failures().back()),
-        (Some(sign_in::HOME), texts.desk_failures().to_desk()),
+        (Some(HOME), texts.desk_failures().to_desk()),
     ];
     links.into_iter().filter_map(|(href, label)| Some(Link::new(href?, label))).collect()
 }

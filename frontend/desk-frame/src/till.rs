@@ -1,16 +1,22 @@
-//! What the desk and the API say about a till's file and its lines. This module does no I/O.
+//! What the till's page, the settings and the API say about a till's sales. This module does no I/O.
 
+use crate::access::Desk;
 use book_files::TableError;
 use book_files::till_file::RowFault;
 use domain::OrderNumber;
 use domain::calendar::Zone;
 use domain::till::TillLine;
 use order_rules::till::{Doubt, Twin, TwinKind};
+use shop::till::link;
 use std::collections::BTreeMap;
 use text::Texts;
+use web::field::{Control, Field};
+
+pub const PATH: &str = "/desk/till";
+pub const BEGIN: &str = "begin";
 
 /// Maximum orders that a question names.
-pub(super) const MAX_ORDERS: usize = 5;
+pub const MAX_ORDERS: usize = 5;
 
 /// The name of the customer of each order.
 pub type Customers = BTreeMap<OrderNumber, String>;
@@ -38,12 +44,12 @@ pub fn article(line: &TillLine) -> &str {
     Some(line.name.as_str()).filter(|name| !name.is_empty()).or(line.codes().next()).unwrap_or("–")
 }
 
-pub(super) fn moment(texts: Texts, zone: &Zone, line: &TillLine) -> String {
+pub fn moment(texts: Texts, zone: &Zone, line: &TillLine) -> String {
     if line.lacks_time() { texts.day(zone.day(line.at_ms)) } else { texts.moment(line.at_ms, zone).shown }
 }
 
 /// Returns `2 × £8.99 · 4 January 2027, 10:05 · receipt 815`.
-pub(super) fn details(texts: Texts, zone: &Zone, currency: &str, line: &TillLine) -> String {
+pub fn details(texts: Texts, zone: &Zone, currency: &str, line: &TillLine) -> String {
     let price = texts.money(line.price.cents().into(), currency);
     let receipt = texts.desk_till().on_receipt(&line.receipt);
     format!("{} × {price} · {} · {receipt}", line.copies, moment(texts, zone, line))
@@ -101,5 +107,30 @@ pub fn explain(texts: Texts, zone: &Zone, line: &TillLine, doubt: &Doubt, custom
         Doubt::OnlyTitle(_) => words.only_title_text().into(),
         Doubt::SameReceipt(_) => words.same_receipt_text().into(),
         Doubt::UnknownIsbn => words.unknown_text(line.codes().next().unwrap_or_default()),
+    }
+}
+
+/// The value of the field for the beginning.
+pub fn begin_text(zone: &Zone, begin_ms: u64) -> String {
+    zone.local_time(begin_ms).strftime("%Y-%m-%dT%H:%M").to_string()
+}
+
+pub fn begin_field(texts: Texts, value: String) -> Field {
+    let words = texts.desk_till();
+    let field = Field::new(BEGIN, words.begin()).with_control(Control::Input("datetime-local"));
+    Field { hint: words.begin_hint().into(), value, is_required: true, ..field }
+}
+
+/// Returns the sentence about the link's last contact with Square.
+pub fn describe_contact(desk: &Desk, status: &link::Status) -> String {
+    let words = desk.texts.desk_square();
+    let contact = match (status.contact_ms, &status.failure) {
+        (Some(at_ms), _) => words.last_contact(desk.texts.moment(at_ms, desk.settings().zone()).shown),
+        (None, Some(_)) => words.unavailable().into(),
+        (None, None) => words.no_contact().into(),
+    };
+    match status.held_lines {
+        0 => contact,
+        lines => format!("{contact} {}", words.held(lines)),
     }
 }

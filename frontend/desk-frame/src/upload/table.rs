@@ -29,13 +29,13 @@ const PACKED: &str = "packed";
 const MAX_ANSWERS: usize = 2_000;
 const MAX_ANSWER_BYTES: usize = 20;
 
-pub(crate) fn pack(file: &[u8]) -> String {
+pub fn pack(file: &[u8]) -> String {
     let mut compressed = Vec::new();
     ZlibEncoder::new(file, Compression::fast()).read_to_end(&mut compressed).expect("it reads from memory");
     BASE64_URL_SAFE_NO_PAD.encode(compressed)
 }
 
-pub(crate) fn unpack(packed: &[u8]) -> Option<Vec<u8>> {
+pub fn unpack(packed: &[u8]) -> Option<Vec<u8>> {
     let mut file = Vec::new();
     let compressed = BASE64_URL_SAFE_NO_PAD.decode(packed).ok()?;
     ZlibDecoder::new(&compressed[..]).take(MAX_FILE_BYTES as u64).read_to_end(&mut file).ok()?;

@@ -1,29 +1,13 @@
-//! What the shop owes on gift cards: the sums on the page of reports, and `gift-cards.csv`.
+//! What the shop owes on gift cards, as CSV.
 
-use crate::reports::files::decimal;
+use crate::csv::{self, decimal};
 use domain::balance::BlockReason;
 use domain::balance::history::CardFigures;
 use domain::csv::Dialect;
 use order_rules::report::Period;
 use shop::gift_cards::report::{CardReport, CardRow};
-use text::{Fact, Texts};
 
-/// Returns the way from what was outstanding at the start to what is at the end, which comes last.
-pub(crate) fn sums(texts: Texts, currency: &str, total: CardFigures) -> Vec<Fact> {
-    let words = texts.desk_gift_cards();
-    let sums = [
-        (words.opening(), total.opening),
-        (words.issued(), total.issued),
-        (words.imported(), total.imported),
-        (words.refunded(), total.refunded),
-        (words.used_up(), -total.spent),
-        (words.written_off(), -total.written_off),
-        (words.outstanding(), total.outstanding),
-    ];
-    sums.map(|(label, cents)| Fact { label, value: texts.signed_money(cents, currency) }).into()
-}
-
-pub(crate) fn table(dialect: Dialect, report: &CardReport, period: &Period, currency: &str) -> String {
+pub(super) fn table(dialect: Dialect, report: &CardReport, period: &Period, currency: &str) -> String {
     let mut table = dialect.row([
         "card",
         "issue_day",
@@ -55,7 +39,7 @@ pub(crate) fn table(dialect: Dialect, report: &CardReport, period: &Period, curr
         let amounts = [opening, issued, imported, refunded, spent, written_off, outstanding];
         let amounts = amounts.map(|cents| dialect.number(&decimal(cents, currency)));
         let (id, reason) = (id.to_string(), block_reason.map_or("", BlockReason::as_str));
-        let details = [currency, &id, issuer, viewers, crate::csv::flag(*is_revoked), reason].map(String::from);
+        let details = [currency, &id, issuer, viewers, csv::flag(*is_revoked), reason].map(String::from);
         table += &dialect.row(names.into_iter().chain(amounts).chain(details));
     }
     table

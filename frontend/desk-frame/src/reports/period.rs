@@ -11,16 +11,16 @@ const DEFAULT_DAYS: i32 = 30;
 
 /// The query of the page and of its files.
 #[derive(Deserialize)]
-pub(super) struct ReportQuery {
-    pub(super) from: Option<String>,
-    pub(super) to: Option<String>,
+pub struct ReportQuery {
+    pub from: Option<String>,
+    pub to: Option<String>,
     /// `2027-01`, in place of both days.
     month: Option<String>,
 }
 
 impl ReportQuery {
     /// Returns the period; `None` if a day is invalid or the last comes before the first.
-    pub(super) fn period(&self, settings: &ShopSettings) -> Option<Period> {
+    pub fn period(&self, settings: &ShopSettings) -> Option<Period> {
         let default = last_days(settings, DEFAULT_DAYS);
         if let Some(month) = &self.month {
             let first = parse_day(&format!("{month}-01"))?;
@@ -33,13 +33,13 @@ impl ReportQuery {
 }
 
 /// Returns the period of so many days that ends today.
-pub(crate) fn last_days(settings: &ShopSettings, days: i32) -> Period {
+pub fn last_days(settings: &ShopSettings, days: i32) -> Period {
     let last = settings.today();
     Period { first: add_days(last, 1 - days), last, zone: settings.zone().clone() }
 }
 
 /// Returns the usual periods: name, first day and last day.
-pub(super) fn presets(texts: Texts, today: Date) -> [(String, Date, Date); 7] {
+pub fn presets(texts: Texts, today: Date) -> [(String, Date, Date); 7] {
     let words = texts.desk_reports();
     let last_month = add_days(today.first_of_month(), -1);
     let last_year = add_days(today.first_of_year(), -1);
@@ -55,12 +55,12 @@ pub(super) fn presets(texts: Texts, today: Date) -> [(String, Date, Date); 7] {
 }
 
 /// Returns the name of a period that is one whole month.
-pub(super) fn month_name(texts: Texts, period: &Period) -> Option<String> {
+pub fn month_name(texts: Texts, period: &Period) -> Option<String> {
     let is_month = period.first == period.first.first_of_month() && period.last == period.first.last_of_month();
     period.first.strftime("%Y-%m").to_string().parse().ok().filter(|_| is_month).map(|month| texts.date(month))
 }
 
-pub(super) fn days_name(texts: Texts, period: &Period) -> String {
+pub fn days_name(texts: Texts, period: &Period) -> String {
     let [first, last] = [period.first, period.last].map(|day| texts.day(day));
     if first == last { first } else { format!("{first} – {last}") }
 }

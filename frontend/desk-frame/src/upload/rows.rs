@@ -17,7 +17,7 @@ const MAX_LINES: usize = 10;
 
 #[derive(Template)]
 #[template(path = "parts/desk/upload_rows.html")]
-pub(crate) struct RowQuestions {
+pub struct RowQuestions {
     texts: Texts,
     unread: Option<String>,
     left_out: Vec<String>,
@@ -39,7 +39,7 @@ struct Value {
     choices: Vec<Choice>,
 }
 
-pub(crate) fn read_answers(values: &BTreeMap<String, String>) -> RowAnswers {
+pub fn read_answers(values: &BTreeMap<String, String>) -> RowAnswers {
     let answer = |(field, value): (&String, &String)| {
         let (_, meaning) = MEANINGS.into_iter().find(|(name, _)| name == value)?;
         Some((field.strip_prefix(FIELD)?.to_owned(), meaning))
@@ -81,7 +81,7 @@ pub fn left_out(texts: Texts, filter: &RowFilter) -> Vec<String> {
 }
 
 impl RowQuestions {
-    pub(crate) fn new(texts: Texts, filter: &RowFilter, subject: Subject) -> Self {
+    pub fn new(texts: Texts, filter: &RowFilter, subject: Subject) -> Self {
         let leaves_out =
             |question: &RowQuestion| question.values.iter().any(|value| value.meaning != Some(Meaning::Counts));
         let (likely, others): (Vec<&RowQuestion>, Vec<_>) =
@@ -98,11 +98,11 @@ impl RowQuestions {
         }
     }
 
-    pub(crate) const fn has_questions(&self) -> bool {
+    pub const fn has_questions(&self) -> bool {
         !self.likely.is_empty() || !self.others.is_empty()
     }
 
-    pub(crate) const fn is_empty(&self) -> bool {
+    pub const fn is_empty(&self) -> bool {
         !self.has_questions() && self.unread.is_none()
     }
 }

@@ -1,10 +1,7 @@
 //! `/desk/till/books.csv`: the books in stock, for a till to load, each under the code that staff will scan.
 
-use crate::access::Seller;
-use crate::csv;
-use crate::page::PageResult;
-use crate::reports::files::decimal;
-use crate::reports::stock::shelved_books;
+use super::stock::shelved_books;
+use crate::csv::{self, decimal};
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use document_text::labels::Label;
@@ -14,11 +11,7 @@ use shop::Shop;
 use text::Texts;
 use wire::count::ShelfStock;
 
-pub(crate) async fn download(Seller(desk): Seller) -> PageResult {
-    Ok(file(desk.shop, desk.texts, csv::dialect(&desk.request)?).await?)
-}
-
-pub(crate) async fn file(shop: Data<Shop>, texts: Texts, dialect: Dialect) -> Result<HttpResponse, Problem> {
+pub async fn file(shop: Data<Shop>, texts: Texts, dialect: Dialect) -> Result<HttpResponse, Problem> {
     let row = move |shop: &Shop, book: &ItemState, _: ShelfStock| {
         if book.is_archived() {
             return String::new();

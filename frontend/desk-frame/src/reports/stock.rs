@@ -1,7 +1,6 @@
 //! `/desk/reports/stock.csv`: today's copies with their retail value. Those of unpacked orders still belong to the shop.
 
-use super::files::decimal;
-use crate::csv;
+use crate::csv::{self, decimal};
 use actix_web::HttpResponse;
 use actix_web::web::{Bytes, Data};
 use domain::billing::signed;
@@ -36,7 +35,7 @@ pub(super) async fn download(shop: Data<Shop>, dialect: Dialect) -> Result<HttpR
 }
 
 /// Returns the header, and the row of each book that has copies on the shelf.
-pub(crate) async fn shelved_books(
+pub(super) async fn shelved_books(
     shop: Data<Shop>,
     header: String,
     row: impl Fn(&Shop, &ItemState, ShelfStock) -> String + Copy + 'static,

@@ -1,14 +1,10 @@
 //! Forms that upload files. Their first field is the session's token, so no file is read before the token is checked.
 
-use crate::access::{Desk, wrong_token};
 use actix_multipart::Multipart;
-use actix_web::dev::Payload;
 use actix_web::http::StatusCode;
 use actix_web::web::Bytes;
-use domain::Problem;
 use futures::TryStreamExt as _;
 use std::marker::PhantomData;
-use std::time::Duration;
 use text::Texts;
 
 pub mod rows;
@@ -22,26 +18,8 @@ const MAX_TOKEN_BYTES: usize = 512;
 /// The status and the message for a file that can't be used.
 pub type FileRefusal = (StatusCode, String);
 
-/// What differs between forms with files before their handlers run.
-pub trait UploadRules {
-    /// Maximum time until the form has arrived over a slow connection.
-    const MAX_TIME: Duration;
-
-    /// Returns the error for a body that can't be read.
-    fn unreadable(texts: Texts, error: &MultipartError) -> Problem;
-}
-
 /// The rules of most forms.
 pub struct CommonRules;
-
-impl UploadRules for CommonRules {
-    const MAX_TIME: Duration = Duration::from_mins(5);
-
-    /// A body that can't be read has no token.
-    fn unreadable(_: Texts, _: &MultipartError) -> Problem {
-        wrong_token()
-    }
-}
 
 /// The fields of a form after its token, which is valid.
 pub struct Upload<R = CommonRules> {
@@ -50,17 +28,13 @@ pub struct Upload<R = CommonRules> {
     rules: PhantomData<R>,
 }
 
-impl<R: UploadRules> Upload<R> {
-    /// Reads the first field, and checks that it is the session's token.
-    pub(crate) async fn open(desk: &Desk, payload: Payload) -> Result<Self, Problem> {
-        let unreadable = |error| R::unreadable(desk.texts, &error);
-        let mut form = Multipart::new(desk.request.headers(), payload);
-        let first = form.try_next().await.map_err(unreadable)?;
-        let mut field = first.filter(|field| field.name() == Some("token")).ok_or_else(wrong_token)?;
-        let token = field.bytes(MAX_TOKEN_BYTES).await.map_err(|_| wrong_token())?.map_err(unreadable)?;
-        desk.check_token(&String::from_utf8_lossy(&token))?;
-        serve::arrives_within(&desk.request, R::MAX_TIME);
-        Ok(Self { form, texts: desk.texts, rules: PhantomData })
+impl<R> Upload<R> {
+    /// Returns the token and the rest of the form; `None` if the first field is no token.
+    pub(crate) async fn open(mut form: Multipart, texts: Texts) -> Result<Option<(Bytes, Self)>, MultipartError> {
+        let first = form.try_next().await?;
+        let Some(mut field) = first.filter(|field| field.name() == Some("token")) else { return Ok(None) };
+        let token = field.bytes(MAX_TOKEN_BYTES).await.ok().transpose()?;
+        Ok(token.map(|token| (token, Self { form, texts, rules: PhantomData })))
     }
 
     /// Returns the next field, whose content is still to be read.
