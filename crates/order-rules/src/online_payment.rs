@@ -92,6 +92,12 @@ pub fn has_lapsed(order: &Order) -> bool {
     has_expired && order.fulfilment() == Fulfilment::Cancelled && order.charges().is_empty() && !is_undecided(order)
 }
 
+/// Returns why a refund that is due waits for staff. A doubt comes first, because it could make them pay twice.
+pub fn current_obstacle(order: &Order) -> Option<&Obstacle> {
+    let obstacles = obstacles(order).into_iter();
+    obstacles.max_by_key(|obstacle| matches!(obstacle, Obstacle::Doubt(_))).filter(|_| staff_refund_cents(order) > 0)
+}
+
 /// The obstacles to automatic refunds that staff have not cleared, without repetitions.
 pub fn obstacles(order: &Order) -> Vec<&Obstacle> {
     let mut obstacles = Vec::new();

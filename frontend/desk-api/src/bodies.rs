@@ -1,14 +1,15 @@
 //! The request and response bodies of `/api/v1/desk`.
 
-use super::corrections::DeskCredit;
 use domain::billing::{Document, DocumentKind};
 use domain::booking::{Direction, Method, RecordedBooking};
+use domain::correction::{Credit, CreditReason};
 use domain::customer::Customer;
 use domain::event::EventKind;
+use domain::money::check_price;
 use domain::online_payment::Obstacle;
 use domain::order::Order;
 use domain::sale::SoldLine;
-use domain::{Fulfilment, Isbn, ItemId, ItemState, OrderNumber};
+use domain::{Fulfilment, Isbn, ItemId, ItemState, Money, OrderNumber, Problem};
 use order_rules::online_payment;
 use public_api::tax::OrderTax;
 use public_api::v1::OrderTracking;
@@ -311,6 +312,39 @@ pub(crate) struct ReceivedBook {
     pub(crate) quantity: u32,
     /// The last known number of copies for sale.
     pub(crate) available: u64,
+}
+
+/// A credited amount.
+#[derive(Debug, Serialize, ToSchema)]
+pub(crate) struct DeskCredit {
+    /// The book; `null` for the delivery.
+    item: Option<ItemId>,
+    /// The amount, in cents.
+    amount_cents: u32,
+    /// `damage`, `delay`, `wrong-price` or `goodwill`.
+    #[schema(value_type = String)]
+    reason: CreditReason,
+    /// Whether staff undid it because it was a mistake.
+    is_undone: bool,
+}
+
+impl DeskCredit {
+    fn new(order: &Order, credit: Credit) -> Self {
+        Self {
+            item: credit.item,
+            amount_cents: credit.amount.cents(),
+            reason: credit.reason,
+            is_undone: order.is_credit_undone(credit),
+        }
+    }
+}
+
+/// Checks a price in the shop's currency.
+pub(super) fn price(shop: &Shop, field: &str, cents: u32) -> Result<Money, Problem> {
+    let detail =
+        || format!("{field} must be at most 1000000000, and a multiple of 100 in a currency without decimals.");
+    let price = Money::from_cents(cents.into()).ok().filter(|price| check_price(*price, &shop.currency).is_ok());
+    price.ok_or_else(|| Problem::invalid(field, detail()))
 }
 
 /// Reads every JSON form of a whole number, such as `2.0`.

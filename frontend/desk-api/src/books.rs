@@ -4,10 +4,10 @@ mod bodies;
 
 pub(crate) use bodies::{AddedBook, BookDetails, DeskBook, DeskBooks, DeskPromotion, NewDeskBook};
 
+use super::bodies::price;
 use super::counter::read_isbn;
 use super::docs::{ISBN, choice, managing, text};
 use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, MAX_QUERY_LENGTH, limit, wrong_cursor};
-use super::prices::price;
 use super::respond;
 use crate::ApiResult;
 use actix_web::web::Path;

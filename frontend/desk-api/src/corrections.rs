@@ -5,11 +5,10 @@ use super::docs::{WRONG_MEDIA_TYPE, changing};
 use super::order::{changed, load};
 use crate::ApiResult;
 use actix_web::web::Path;
-use domain::correction::{Credit, CreditReason, ReissueReason, RemovalReason};
+use domain::correction::{CreditReason, ReissueReason, RemovalReason};
 use domain::fulfilment::Remainder;
-use domain::order::Order;
 use domain::{ItemId, Money, NotValid, OperatorName, Problem, ProblemKind};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use serve::input::Json;
 use shop::Shop;
 use shop::orders::corrections::{Correction, InvoiceChanges};
@@ -94,31 +93,6 @@ pub(crate) struct LineCancellation {
     /// With `not-found` and `damaged`, the copies are written off.
     #[schema(value_type = String, pattern = "^(not-found|damaged|customer-wish)$")]
     reason: RemovalReason,
-}
-
-/// A credited amount.
-#[derive(Debug, Serialize, ToSchema)]
-pub(crate) struct DeskCredit {
-    /// The book; `null` for the delivery.
-    item: Option<ItemId>,
-    /// The amount, in cents.
-    amount_cents: u32,
-    /// `damage`, `delay`, `wrong-price` or `goodwill`.
-    #[schema(value_type = String)]
-    reason: CreditReason,
-    /// Whether staff undid it because it was a mistake.
-    is_undone: bool,
-}
-
-impl DeskCredit {
-    pub(super) fn new(order: &Order, credit: Credit) -> Self {
-        Self {
-            item: credit.item,
-            amount_cents: credit.amount.cents(),
-            reason: credit.reason,
-            is_undone: order.is_credit_undone(credit),
-        }
-    }
 }
 
 async fn correct(shop: &Shop, number: &str, correction: Correction, by: &OperatorName) -> ApiResult {

@@ -1,7 +1,6 @@
 //! Sales at the counter and deliveries of books, each once for its `Idempotency-Key`.
 
-use super::bodies::{BookLine, BookLines, DeskOrder, ReceivedBook, ReceivedBooks};
-use super::prices::price;
+use super::bodies::{BookLine, BookLines, DeskOrder, ReceivedBook, ReceivedBooks, price};
 use super::respond;
 use crate::ApiResult;
 use actix_web::HttpRequest;

@@ -5,7 +5,6 @@ use super::bodies::{
     ReceivedBook, ReceivedBooks, Shipment,
 };
 use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, list_names};
-use super::{bodies, books, corrections, gift_cards, prices, returns, stock, till};
 use domain::billing::DocumentKind;
 use domain::booking::{Direction, Method};
 use domain::shortfall::not_enough;
@@ -20,8 +19,7 @@ use utoipa::openapi::request_body::RequestBody;
 use utoipa::openapi::schema::{ObjectBuilder, SchemaFormat, Type};
 use web::bearer::{NO_MANAGER, NO_TOKEN, ONLY_READS};
 use web::openapi::{
-    DESK, Described, ErrorRow, NamedSchema, customer, json_body_of, named_schema, part, query, reference, required_key,
-    short, whole,
+    DESK, Described, ErrorRow, customer, json_body_of, part, query, reference, required_key, short, whole,
 };
 
 pub(super) const ISBN: &str = "9780306406157";
@@ -354,47 +352,3 @@ pub(super) fn receive() -> Described {
         (ProblemKind::KeyReused, "This key was used for a different number of copies."),
     ])
 }
-
-/// The schemas that only `/api/v1/desk` uses.
-pub const SCHEMAS: &[fn() -> NamedSchema] = &[
-    named_schema::<DeskOrder>,
-    named_schema::<DeskLine>,
-    named_schema::<DeskPayment>,
-    named_schema::<bodies::DeskOnlinePayment>,
-    named_schema::<bodies::DeskObstacle>,
-    named_schema::<DeskDocument>,
-    named_schema::<DeskOrders>,
-    named_schema::<OrderChanges>,
-    named_schema::<corrections::DeskCredit>,
-    named_schema::<corrections::NewCredit>,
-    named_schema::<corrections::NewInvoice>,
-    named_schema::<corrections::NewRate>,
-    named_schema::<corrections::LineCancellation>,
-    named_schema::<Packing>,
-    named_schema::<Shipment>,
-    named_schema::<NewPayment>,
-    named_schema::<BookLines>,
-    named_schema::<bodies::BookLine>,
-    named_schema::<ReceivedBooks>,
-    named_schema::<ReceivedBook>,
-    named_schema::<returns::NewReturn>,
-    named_schema::<gift_cards::DeskGiftCard>,
-    named_schema::<gift_cards::NewGiftCard>,
-    named_schema::<gift_cards::GiftCardCheck>,
-    named_schema::<gift_cards::GiftCardPayment>,
-    named_schema::<gift_cards::GiftCardRefund>,
-    named_schema::<gift_cards::GiftCardBlock>,
-    named_schema::<books::DeskBook>,
-    named_schema::<books::DeskPromotion>,
-    named_schema::<books::DeskBooks>,
-    named_schema::<books::BookDetails>,
-    named_schema::<books::NewDeskBook>,
-    named_schema::<books::AddedBook>,
-    named_schema::<prices::NewPrice>,
-    named_schema::<prices::NewPromotion>,
-    named_schema::<stock::StockCorrection>,
-    named_schema::<stock::StockCount>,
-    named_schema::<till::TillImport>,
-    named_schema::<till::TillQuestion>,
-    named_schema::<till::TillBadRow>,
-];

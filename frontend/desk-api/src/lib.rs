@@ -14,19 +14,62 @@ mod returns;
 mod stock;
 mod till;
 
-pub use docs::SCHEMAS;
-
 use actix_web::HttpResponse;
 use serde::Serialize;
 use serve::Refusal;
 use serve::endpoint::{Endpoint, at};
 use web::headers::NOT_KEPT;
+use web::openapi::{NamedSchema, named_schema};
 use web::visitor;
 
 type ApiResult = Result<HttpResponse, Refusal>;
 
 /// Maximum size of a request with books, in bytes.
 const LINES_BYTES: usize = 256 * 1024;
+
+/// The schemas that only `/api/v1/desk` uses.
+pub const SCHEMAS: &[fn() -> NamedSchema] = &[
+    named_schema::<bodies::DeskOrder>,
+    named_schema::<bodies::DeskLine>,
+    named_schema::<bodies::DeskPayment>,
+    named_schema::<bodies::DeskOnlinePayment>,
+    named_schema::<bodies::DeskObstacle>,
+    named_schema::<bodies::DeskDocument>,
+    named_schema::<bodies::DeskOrders>,
+    named_schema::<bodies::OrderChanges>,
+    named_schema::<bodies::DeskCredit>,
+    named_schema::<corrections::NewCredit>,
+    named_schema::<corrections::NewInvoice>,
+    named_schema::<corrections::NewRate>,
+    named_schema::<corrections::LineCancellation>,
+    named_schema::<bodies::Packing>,
+    named_schema::<bodies::Shipment>,
+    named_schema::<bodies::NewPayment>,
+    named_schema::<bodies::BookLines>,
+    named_schema::<bodies::BookLine>,
+    named_schema::<bodies::ReceivedBooks>,
+    named_schema::<bodies::ReceivedBook>,
+    named_schema::<returns::NewReturn>,
+    named_schema::<gift_cards::DeskGiftCard>,
+    named_schema::<gift_cards::NewGiftCard>,
+    named_schema::<gift_cards::GiftCardCheck>,
+    named_schema::<gift_cards::GiftCardPayment>,
+    named_schema::<gift_cards::GiftCardRefund>,
+    named_schema::<gift_cards::GiftCardBlock>,
+    named_schema::<books::DeskBook>,
+    named_schema::<books::DeskPromotion>,
+    named_schema::<books::DeskBooks>,
+    named_schema::<books::BookDetails>,
+    named_schema::<books::NewDeskBook>,
+    named_schema::<books::AddedBook>,
+    named_schema::<prices::NewPrice>,
+    named_schema::<prices::NewPromotion>,
+    named_schema::<stock::StockCorrection>,
+    named_schema::<stock::StockCount>,
+    named_schema::<till::TillImport>,
+    named_schema::<till::TillQuestion>,
+    named_schema::<till::TillBadRow>,
+];
 
 /// The endpoints, with paths relative to `/api/v1`.
 pub fn endpoints() -> Vec<Endpoint> {

@@ -1,14 +1,14 @@
 //! The regular price and the sale price of a book, with their bodies and descriptions. A repetition changes nothing.
 
-use super::bodies::{whole, whole_or_null};
+use super::bodies::{price, whole, whole_or_null};
 use super::books::{about_book, load, respond_with};
 use super::lists::day;
 use super::order::not_allowed;
 use crate::ApiResult;
 use actix_web::web::Path;
-use domain::money::{check_price, smallest_coin};
+use domain::money::smallest_coin;
 use domain::promotion::{Days, Promotion};
-use domain::{ItemState, Money, OperatorName, Problem, ProblemKind};
+use domain::{ItemState, OperatorName, Problem, ProblemKind};
 use pricing::{Markdown, PromotionDecision, PromotionTerms};
 use serde::Deserialize;
 use serde_json::json;
@@ -65,14 +65,6 @@ pub(crate) struct NewPromotion {
     first_day: Option<String>,
     /// Its last day. Without it, the sale runs until it is ended.
     last_day: Option<String>,
-}
-
-/// Checks a price in the shop's currency.
-pub(super) fn price(shop: &Shop, field: &str, cents: u32) -> Result<Money, Problem> {
-    let detail =
-        || format!("{field} must be at most 1000000000, and a multiple of 100 in a currency without decimals.");
-    let price = Money::from_cents(cents.into()).ok().filter(|price| check_price(*price, &shop.currency).is_ok());
-    price.ok_or_else(|| Problem::invalid(field, detail()))
 }
 
 async fn set_price(ManagerToken(shop, by): ManagerToken, item: Path<String>, Json(body): Json<NewPrice>) -> ApiResult {

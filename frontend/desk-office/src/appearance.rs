@@ -3,7 +3,7 @@
 //! Each section is a form of its own. `logo.rs` reads the uploads, and `page.rs` shows all.
 
 pub(crate) mod logo;
-mod page;
+pub(crate) mod page;
 
 use actix_web::http::StatusCode;
 use desk_frame::access::{Administrator, AdministratorForm, Desk};

@@ -11,7 +11,7 @@ mod questions;
 mod used_copy;
 
 use crate::book_price::tax_class_name;
-use crate::books::archive::{format_ids, parse_ids};
+use crate::book_selection::{format_ids, parse_ids};
 use crate::books::fields::supply_name;
 use crate::books::refusal;
 use actix_web::http::StatusCode;

@@ -1,6 +1,6 @@
 //! `/desk/books`: lists and finds books. A scanned ISBN, the shop's own number or an id opens its book at once.
 
-use crate::books::archive::{Action, format_ids, parse_ids};
+use crate::book_selection::{Action, format_ids, parse_ids};
 use crate::promotions::rows::PromotionWords;
 use actix_web::http::StatusCode;
 use askama::Template;

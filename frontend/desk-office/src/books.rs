@@ -10,6 +10,7 @@ pub(crate) mod samples;
 pub(crate) use refusal::refusal;
 
 use crate::book_price::{format_price, missing_rate, tax_class_name};
+use crate::book_selection::Action;
 use crate::promotions::rows::PromotionWords;
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
@@ -185,8 +186,8 @@ fn done(texts: Texts, query: &BookQuery) -> Option<Notice> {
         "counted-before" => texts.desk_books().counted_before(),
         "difference" => texts.desk_books().stock_changed(),
         "received-and-back" => texts.desk_books().received_and_back(),
-        "archive" => return Some(Notice::done(archive::Action::Archive.result(texts, 1))),
-        "bring-back" => return Some(Notice::done(archive::Action::BringBack.result(texts, 1))),
+        "archive" => return Some(Notice::done(Action::Archive.result(texts, 1))),
+        "bring-back" => return Some(Notice::done(Action::BringBack.result(texts, 1))),
         "cover" => texts.desk_books().cover_set(),
         "no-cover" => texts.desk_books().cover_removed(),
         "saved" | "promise" => texts.desk().saved(),

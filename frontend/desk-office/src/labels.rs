@@ -1,6 +1,6 @@
 //! `/desk/books/labels`: asks for the paper, and returns the labels of some books as a PDF file.
 
-use crate::books::archive::parse_ids;
+use crate::book_selection::parse_ids;
 use actix_web::HttpResponse;
 use actix_web::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION};
 use actix_web::web::block;

@@ -4,6 +4,7 @@ mod appearance;
 mod book_form;
 mod book_list;
 mod book_price;
+mod book_selection;
 mod books;
 mod bulk_sale;
 mod changes;

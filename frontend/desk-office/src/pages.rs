@@ -4,7 +4,7 @@ mod books;
 pub(crate) mod editor;
 pub(crate) mod submission;
 
-use crate::books::archive::{format_ids, parse_ids};
+use crate::book_selection::{format_ids, parse_ids};
 use actix_web::http::StatusCode;
 use askama::Template;
 use desk_frame::access::{AdministratorForm, Desk, Seller};

@@ -4,7 +4,7 @@ pub(crate) mod rows;
 mod undo;
 
 use crate::book_price::format_price;
-use crate::books::archive::{format_ids, parse_ids};
+use crate::book_selection::{format_ids, parse_ids};
 use crate::books::refusal;
 use crate::days_form::{day_fields, day_text, read_days};
 use actix_web::HttpResponse;

@@ -37,7 +37,7 @@ mod search;
 pub(super) mod slip;
 pub(crate) mod split;
 mod steps;
-mod times;
+pub(crate) mod times;
 pub(super) mod tracking;
 pub(crate) mod untold;
 pub(super) mod withdrawal;

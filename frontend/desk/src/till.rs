@@ -82,7 +82,7 @@ impl Status {
         let moment = |at_ms| desk.texts.moment(at_ms, desk.settings().zone()).shown;
         let age = |newest_ms: u64| {
             let minutes = clock::now_ms().saturating_sub(newest_ms) / MINUTE_MS;
-            desk.texts.desk_till().newest_sale(moment(newest_ms), crate::today::waited(desk.texts, minutes))
+            desk.texts.desk_till().newest_sale(moment(newest_ms), crate::orders::times::waited(desk.texts, minutes))
         };
         Self {
             age: state.last_import.and_then(|last| last.newest_line_ms).map(age),

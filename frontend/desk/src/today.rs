@@ -6,8 +6,6 @@ mod sold_out;
 mod welcome;
 mod work;
 
-pub(crate) use work::waited;
-
 use crate::reports::chart::{Chart, ChartDay};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;

@@ -45,7 +45,9 @@ impl From<CardError> for Problem {
         match error {
             CardError::TooManyGuesses(limited) => limited.into(),
             CardError::Unavailable => Self::definite(ProblemKind::BalancesUnavailable, detail),
-            CardError::Refused(_) | CardError::TooMany => Self::definite(ProblemKind::GiftCardRefused, detail).at("gift_cards"),
+            CardError::Refused(_) | CardError::TooMany => {
+                Self::definite(ProblemKind::GiftCardRefused, detail).at("gift_cards")
+            }
         }
     }
 }

@@ -2,8 +2,6 @@
 //!
 //! The crate `order-rules` decides what an order accepts, and which tasks follow from it.
 
-#[cfg(test)]
-mod agreement;
 pub mod balance;
 mod balances;
 mod card_payments;
@@ -17,7 +15,7 @@ mod gift_card_mail;
 pub(crate) mod lookups;
 pub mod notes;
 mod online_payment;
-mod order_mail_text;
+pub(crate) mod order_mail_text;
 mod order_mails;
 mod outbox;
 pub mod packing;

@@ -9,10 +9,10 @@ use crate::books::sourcing::Sourcing;
 use crate::buying::BuyingServices;
 use crate::buying::cart::Carts;
 use crate::buying::checkout::Checkout;
-use crate::buying::purchases::Purchases;
 use crate::buying::codes::Codes;
 use crate::buying::counter::Counter;
 use crate::buying::gifts::Marks;
+use crate::buying::purchases::Purchases;
 use crate::common::change_record::ChangeRecord;
 use crate::common::currency::Currency;
 use crate::common::upload_answers::UploadAnswers;
@@ -185,10 +185,10 @@ impl Shop {
             till,
             upload_answers: UploadAnswers::new(store),
             buying: BuyingServices {
-purchases,
-checkout,
-carts,
-codes,
+                purchases,
+                checkout,
+                carts,
+                codes,
                 counter,
                 lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
                 marks: Marks::new(store, secret),

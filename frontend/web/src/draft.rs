@@ -36,6 +36,17 @@ pub struct PlacedDraft {
     pub code: String,
 }
 
+/// A way to leave an order form that keeps what is typed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Exit {
+    /// Back to the page on which the books were chosen.
+    Change,
+    SignIn,
+    /// The script saves the draft, because the customer may leave in any other way.
+    Save,
+}
+
 #[derive(Clone, Copy)]
 pub struct DraftCookie {
     name: &'static str,
@@ -73,7 +84,8 @@ impl DraftCookie {
             }
         };
         let cookie = Cookie::build(self.name, json).path(self.path).http_only(true).same_site(SameSite::Lax);
-        let cookie = cookie.secure(visitor::is_https(request)).max_age(time::Duration::milliseconds(lifetime_ms.cast_signed()));
+        let cookie =
+            cookie.secure(visitor::is_https(request)).max_age(time::Duration::milliseconds(lifetime_ms.cast_signed()));
         shop.people.signer.drafts.encrypt(cookie.finish())
     }
 

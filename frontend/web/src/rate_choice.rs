@@ -84,8 +84,12 @@ impl RateChoice<'_> {
     pub fn options(&self, texts: Texts) -> Vec<RateOption> {
         let Offer { settings, contents, .. } = self.offer;
         let ticked_name = |chosen: Option<String>| {
-            let shipment =
-                settings.delivery().choose_or_propose(&self.destination, *contents, chosen.as_deref(), self.offer.goods());
+            let shipment = settings.delivery().choose_or_propose(
+                &self.destination,
+                *contents,
+                chosen.as_deref(),
+                self.offer.goods(),
+            );
             shipment.ok().map(|shipment| shipment.rate.name)
         };
         let (chosen, proposed) = (ticked_name(self.fields.chosen()), ticked_name(None));

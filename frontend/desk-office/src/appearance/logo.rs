@@ -9,9 +9,6 @@ use settings::appearance::{Logo, Photo, PictureError, UploadError};
 use settings::{Setting, SettingsForm};
 use text::Texts;
 
-/// Maximum size of a file, as the page names it.
-pub(crate) const MAX_MEGABYTES: usize = Logo::MAX_UPLOAD_BYTES / 1_000_000;
-
 pub(crate) async fn upload(AdministratorUpload(desk, mut form): AdministratorUpload) -> PageResult {
     let is_photo = desk.request.path().ends_with("/photo");
     let (part, setting) = if is_photo { (Part::Photo, Setting::Photo) } else { (Part::Logo, Setting::Logo) };

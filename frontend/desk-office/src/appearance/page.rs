@@ -13,6 +13,9 @@ use text::areas::DeskAppearanceTexts;
 use web::field::Choice;
 use web::page::private_page;
 
+/// Maximum size of a file, as the page names it.
+pub(crate) const MAX_MEGABYTES: usize = Logo::MAX_UPLOAD_BYTES / 1_000_000;
+
 /// A section of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
@@ -102,11 +105,11 @@ impl AppearancePage {
     }
 
     fn logo_hint(&self) -> String {
-        self.frame.texts.desk_appearance().logo_hint(super::logo::MAX_MEGABYTES)
+        self.frame.texts.desk_appearance().logo_hint(MAX_MEGABYTES)
     }
 
     fn photo_hint(&self) -> String {
-        self.frame.texts.desk_pages().picture_hint(super::logo::MAX_MEGABYTES)
+        self.frame.texts.desk_pages().picture_hint(MAX_MEGABYTES)
     }
 
     /// Returns the choices about the languages.

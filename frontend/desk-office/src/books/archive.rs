@@ -2,56 +2,15 @@
 
 use super::refusal;
 use crate::book_list::{self, ListView};
+use crate::book_selection::{Action, format_ids, parse_ids};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use desk_frame::access::{Administrator, AdministratorForm};
 use desk_frame::page::{Notice, PageResult};
 use domain::{ItemId, Problem};
-use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
-use text::Texts;
 use web::page::{see_other, status_of};
 use wire::item::BookSelection;
-
-/// What a form does with its books.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum Action {
-    Archive,
-    BringBack,
-}
-
-impl Action {
-    /// Returns its name in forms and addresses.
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Archive => "archive",
-            Self::BringBack => "bring-back",
-        }
-    }
-
-    /// Whether the books are archived afterwards.
-    pub(super) const fn archives(self) -> bool {
-        matches!(self, Self::Archive)
-    }
-
-    /// Returns the action that undoes it.
-    pub(crate) const fn opposite(self) -> Self {
-        match self {
-            Self::Archive => Self::BringBack,
-            Self::BringBack => Self::Archive,
-        }
-    }
-
-    /// Returns the message after it has changed this number of books.
-    pub(crate) fn result(self, texts: Texts, books: usize) -> String {
-        match self {
-            _ if books == 0 => texts.desk_books().already_so().into(),
-            Self::Archive => texts.desk_books().were_archived().format(books as u64),
-            Self::BringBack => texts.desk_books().were_brought_back().format(books as u64),
-        }
-    }
-}
 
 struct ArchiveForm(BTreeMap<String, String>);
 
@@ -70,16 +29,6 @@ impl ArchiveForm {
         let listed = if self.0.contains_key("all") { parse_ids(self.value("shown")) } else { Vec::new() };
         ticked.chain(listed).collect::<BTreeSet<ItemId>>().into_iter().collect()
     }
-}
-
-/// Formats ids for a field or an address.
-pub(crate) fn format_ids(ids: impl IntoIterator<Item = ItemId>) -> String {
-    ids.into_iter().map(|id| id.to_string()).collect::<Vec<_>>().join(".")
-}
-
-/// Parses the result of [`format_ids`].
-pub(crate) fn parse_ids(text: &str) -> Vec<ItemId> {
-    text.split('.').filter_map(|id| id.parse().ok()).collect()
 }
 
 /// Redirects a reload of the form's address to the list.

@@ -1,7 +1,7 @@
 //! `/desk/books/samples`: asks before all sample books are archived, and brings them back.
 
-use super::archive::Action;
 use super::refusal;
+use crate::book_selection::Action;
 use actix_web::http::StatusCode;
 use askama::Template;
 use desk_frame::access::{Administrator, AdministratorForm, Desk};

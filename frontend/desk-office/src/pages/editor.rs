@@ -2,7 +2,7 @@
 
 use super::books::{BookRow, Unclear, book_rows};
 use super::{no_such_page, parse_page_id};
-use crate::appearance::logo::MAX_MEGABYTES;
+use crate::appearance::page::MAX_MEGABYTES;
 use actix_web::http::StatusCode;
 use actix_web::web::Path;
 use askama::Template;

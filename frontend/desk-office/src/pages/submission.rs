@@ -3,9 +3,10 @@
 use super::books::{Unclear, find_book};
 use super::editor::{self, EditorQuery, Outcome, View};
 use super::{explain, parse_page_id};
-use crate::appearance::logo::{self, MAX_MEGABYTES};
+use crate::appearance::logo;
+use crate::appearance::page::MAX_MEGABYTES;
 use crate::appearance::stored_photo;
-use crate::books::archive::parse_ids;
+use crate::book_selection::parse_ids;
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Path};
 use desk_frame::access::{AdministratorUpload, Desk, SellerForm, needs_administrator};

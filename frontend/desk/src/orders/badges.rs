@@ -1,6 +1,5 @@
 //! The state, the payment and the handover of an order, each in a word or two.
 
-use super::online_refund::current_obstacle;
 use askama::Template;
 use desk_frame::icons::Icon;
 use domain::Fulfilment;
@@ -74,7 +73,7 @@ fn online_badge(texts: Texts, order: &Order) -> Option<Badge> {
         Some(Badge::new(words.disputed(), "badge bad"))
     } else if order.disputes().iter().any(|dispute| dispute.state == DisputeState::Lost) {
         Some(Badge::new(words.dispute_lost(), "badge bad"))
-    } else if current_obstacle(order).is_some() {
+    } else if online_payment::current_obstacle(order).is_some() {
         Some(Badge::new(words.refund_stopped(), "badge bad"))
     } else if online_payment::refund_under_way(order).is_some() {
         Some(Badge::new(words.refund_under_way(), "badge wait"))

@@ -1,7 +1,5 @@
 //! Decides the one thing that staff do next with an order, and which other steps its page offers.
 
-use super::online_refund::current_obstacle;
-use super::payments::takes_payment_at_handover;
 use domain::booking::Direction;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
@@ -9,6 +7,7 @@ use order_rules::listing::Tab;
 use order_rules::step_obstacle::{Prohibition, awaits_cancellation, prohibition};
 use order_rules::tasks::ToDo;
 use order_rules::{online_payment, put_aside};
+use settings::payment_method;
 use shop::orders::packing::{copies_to_pack, payment_doubt};
 use text::Texts;
 
@@ -58,7 +57,9 @@ impl NextAction {
             (Fulfilment::Packed, _) => Self::HandOver,
             (Fulfilment::Shipped, Some(item)) => Self::TakeBack(item),
             _ if ToDo::Reshelve.applies_to(order) => Self::Reshelve,
-            _ if online_payment::refund_under_way(order).is_some() || current_obstacle(order).is_some() => {
+            _ if online_payment::refund_under_way(order).is_some()
+                || online_payment::current_obstacle(order).is_some() =>
+            {
                 Self::FollowRefund
             }
             _ if ToDo::Refund.applies_to(order) => Self::Book(Direction::Refund),
@@ -70,6 +71,18 @@ impl NextAction {
     pub(super) const fn is_cancellation(self) -> bool {
         matches!(self, Self::Cancel | Self::CancelUndeliverable | Self::CancelPaidBack | Self::CancelTest)
     }
+}
+
+/// Whether the next step is that the customer comes, pays and takes the books.
+pub(super) fn takes_payment_at_handover(order: &Order) -> bool {
+    order.fulfilment() == Fulfilment::Packed
+        && !order.is_delivery()
+        && !awaits_cancellation(order)
+        && order.payment_due_cents() > 0
+        && order
+            .terms
+            .as_ref()
+            .is_none_or(|terms| payment_method::is_taken_at_handover(terms.payment) || terms.payment.is_online())
 }
 
 /// The form that marks an order as packed, shipped or collected.

@@ -1,6 +1,6 @@
 //! What staff read about the online payment of an order. `online_refund.rs` has its refunds.
 
-use super::online_refund::{RefundState, current_obstacle, explain};
+use super::online_refund::{RefundState, explain};
 use super::outcome::Rejection;
 use super::payments;
 use desk_frame::access::Desk;
@@ -50,7 +50,7 @@ impl OnlinePart {
             lost_session: online_payment::lost_session(order).map(ToString::to_string),
             test_warning: test_warning(texts, order).filter(|_| has_test_money(order)),
             warnings: warnings(texts, &desk.shop.currency, order, is_reviewed),
-            trouble: failure.map(|failure| match current_obstacle(order) {
+            trouble: failure.map(|failure| match online_payment::current_obstacle(order) {
                 Some(_) => texts.desk_online().refunds_not_read().into(),
                 None => trouble(texts, &order.number.short(), failure),
             }),
@@ -73,7 +73,7 @@ fn warnings(texts: Texts, currency: &str, order: &Order, is_reviewed: bool) -> V
 }
 
 fn test_warning(texts: Texts, order: &Order) -> Option<&'static str> {
-    match (current_obstacle(order), order.fulfilment()) {
+    match (online_payment::current_obstacle(order), order.fulfilment()) {
         (Some(_), _) => Some(texts.desk_online().test_refund()),
         (None, Fulfilment::Placed | Fulfilment::Packed | Fulfilment::Shipped) => {
             Some(texts.desk_online().test_warning())

@@ -12,7 +12,9 @@ use domain::order::Order;
 use domain::{Fulfilment, FulfilmentStep, Problem, ProblemKind};
 use order_rules::events::with_event;
 use order_rules::online_payment::steps::UNKNOWN_PAYMENT;
-use order_rules::online_payment::{automatic_refund, obstacles, pending_cents, refund_under_way, staff_refund_cents};
+use order_rules::online_payment::{
+    automatic_refund, current_obstacle, pending_cents, refund_under_way, staff_refund_cents,
+};
 use order_rules::tasks::last_activity_ms;
 use serde::Deserialize;
 use text::{Texts, TitledText};
@@ -51,12 +53,6 @@ impl RefundState {
         let amount = texts.money(staff_refund_cents(order), currency);
         Some(Self { amount, outlook, obstacle: Some(explain(texts, obstacle)), code, stops })
     }
-}
-
-/// Returns why a refund that is due waits for staff. A doubt comes first, because it could make them pay twice.
-pub(super) fn current_obstacle(order: &Order) -> Option<&Obstacle> {
-    let obstacles = obstacles(order).into_iter();
-    obstacles.max_by_key(|obstacle| matches!(obstacle, Obstacle::Doubt(_))).filter(|_| staff_refund_cents(order) > 0)
 }
 
 fn stop_count(order: &Order) -> usize {

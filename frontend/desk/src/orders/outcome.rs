@@ -1,6 +1,5 @@
 //! What the page of an order says after a form: what has happened, or why nothing has.
 
-use super::online_refund::current_obstacle;
 use super::payments;
 use super::tracking::TrackingFields;
 use actix_web::http::StatusCode;
@@ -14,7 +13,7 @@ use domain::order::Order;
 use domain::{Fulfilment, FulfilmentStep, Problem, ProblemKind};
 use order_rules::balances::card_refund_cents;
 use order_rules::listing::Tab;
-use order_rules::online_payment::{refund_under_way, takes_booking};
+use order_rules::online_payment::{current_obstacle, refund_under_way, takes_booking};
 use order_rules::put_aside;
 use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, prohibition, step_obstacle};
 use order_rules::tasks::mails;

@@ -1,6 +1,6 @@
 //! The payments on the page of an order: what is paid and open, and the forms that `bookings.rs` takes.
 
-use super::next_action::NextAction;
+use super::next_action::{NextAction, takes_payment_at_handover};
 use super::times::Times;
 use super::{online, online_refund};
 use desk_frame::access::Desk;
@@ -11,7 +11,6 @@ use domain::event::EventKind;
 use domain::gift_card::CardKey;
 use domain::order::Order;
 use domain::{Fulfilment, MINUTE_MS};
-use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::{advance_payment, balances, online_payment};
 use settings::payment_method;
 use shop::orders::balance::last_day_to_pay;
@@ -201,18 +200,6 @@ fn method_choices(texts: Texts, methods: &[Method], checked: Method) -> Vec<Meth
     methods.iter().map(choice).collect()
 }
 
-/// Whether the next step is that the customer comes, pays and takes the books.
-pub(super) fn takes_payment_at_handover(order: &Order) -> bool {
-    order.fulfilment() == Fulfilment::Packed
-        && !order.is_delivery()
-        && !awaits_cancellation(order)
-        && order.payment_due_cents() > 0
-        && order
-            .terms
-            .as_ref()
-            .is_none_or(|terms| payment_method::is_taken_at_handover(terms.payment) || terms.payment.is_online())
-}
-
 /// Says what an order waits for from its gift cards.
 fn card_remark(texts: Texts, currency: &str, order: &Order) -> Option<String> {
     let words = texts.desk_gift_cards();
@@ -274,7 +261,7 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
         || order.terms.as_ref().is_some_and(|terms| payment_method::asks_for_transfer(terms.payment));
     let methods = order.valid_bookings(Direction::Payment).filter_map(|one| one.booking.method);
     let last_method = methods.filter(|method| Method::BY_HAND.contains(method)).last();
-    let is_stopped = online_refund::current_obstacle(order).is_some();
+    let is_stopped = online_payment::current_obstacle(order).is_some();
     let method = last_method.unwrap_or(if is_transfer { Method::Transfer } else { Method::Card });
     let typed = |cents| if cents == 0 { String::new() } else { texts.typed_amount(cents, currency) };
     let payment = AmountForm {

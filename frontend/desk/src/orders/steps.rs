@@ -1,6 +1,6 @@
 //! The steps of an order at the top of its page: those that are taken, the one that it waits for, and those to come.
 
-use super::payments::takes_payment_at_handover;
+use super::next_action::takes_payment_at_handover;
 use super::times::Times;
 use domain::Fulfilment;
 use domain::booking::Direction;

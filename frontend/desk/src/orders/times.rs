@@ -1,4 +1,4 @@
-//! Short times for the page of an order: `Today, 09:14` and `18 Nov, 16:05`.
+//! Short times for orders: `Today, 09:14`, `18 Nov, 16:05` and `41 hours`.
 
 use super::badges::short_day;
 use domain::calendar::{Date, Zone};
@@ -30,5 +30,25 @@ impl Times {
             format!("{} {}, {time}", short_day(self.texts, day), day.year())
         };
         Moment { shown, ..self.texts.moment(ms, &self.zone) }
+    }
+}
+
+/// Formats a time of waiting: `5 min`, `41 hours`, `3 days`.
+pub(crate) fn waited(texts: Texts, minutes: u64) -> String {
+    match minutes / 60 {
+        0 => texts.desk_today().minutes(minutes.max(1)),
+        hours @ 1..48 => texts.desk_today().hours().format(hours),
+        hours => texts.desk_today().days(hours / 24),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wait_is_rounded_down_to_its_largest_useful_unit() {
+        let waits = [0, 59, 60, 2_879, 2_880].map(|minutes| waited(text::ENGLISH, minutes));
+        assert_eq!(waits, ["1 min", "59 min", "1 hour", "47 hours", "2 days"]);
     }
 }

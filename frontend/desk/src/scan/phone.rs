@@ -10,28 +10,36 @@ use askama::Template;
 use desk_frame::access::{Desk, Pairs, Seller, SellerForm};
 use desk_frame::page::{DeskFrame, PageResult, Section};
 use domain::customer::{Customer, Handover, Payment};
-use domain::discount::discount_cents;
 use domain::note::Note;
 use domain::sale::{Basket, Refused};
-use domain::tax::{Exemption, Taxes};
-use domain::waiting::{AwaitedLine, Expectation};
-use domain::{Money, OrderNumber, Problem};
-use pricing::{Contents, Destination, Discount, QuoteLine};
+use domain::tax::Exemption;
+use domain::waiting::Expectation;
+use domain::{Money, OrderNumber, Problem, Shortfall};
+use pricing::{Destination, Discount};
 use serde::Deserialize;
 use session::Seen;
-use settings::{Recipient, RecipientError, ShopSettings, payment_method};
+use settings::{ShopSettings, payment_method};
+use shop::buying::checkout::{
+    Channel, Choices, DiscountChoice, Obstacle, Offer, OrderRequest, PlaceError, Shown, Source,
+};
+use shop::buying::codes::CodeError;
 use shop::buying::purchases::PurchaseError;
 use shop::common::derived_key;
 use shop::orders::totals::{Totals, TotalsRow};
+use std::collections::BTreeSet;
 use std::sync::Arc;
-use text::Language;
+use text::{Language, Link};
 use web::customer_form::{ContactHints, CustomerForm, EmailRule};
+use web::draft::{Draft, DraftCookie, Exit};
 use web::field::{Choice, Control, Field};
 use web::form_error::Error;
 use web::form_fields::{FieldReader, Fields};
 use web::page::{private_page, see_other, title_of};
-use web::payment_choice::online_obstacle;
-use web::rate_choice::{self, RateChoice, RateOption};
+use web::rate_choice::{self, RateChoice, RateFields, RateOption};
+use web::visitor;
+
+/// The buyer of orders by phone.
+const PHONE: &str = "phone";
 
 #[derive(Template)]
 #[template(path = "pages/desk/scan_phone.html")]
@@ -41,6 +49,8 @@ struct PhonePage {
     /// The address of the list.
     back: String,
     errors: Vec<Error>,
+    /// The link that takes the details from the draft of another list.
+    resume: Option<Link>,
     confirmed_email: String,
     contact: Fields,
     is_delivery: bool,
@@ -60,8 +70,9 @@ struct PhonePage {
     extras: Fields,
 
     lines: Vec<SummaryLine>,
-    /// The total in cents, with its rows, or why it is not known.
-    total: Result<(u64, Totals), String>,
+    /// The rows of the total, or why it is not known.
+    total: Result<Totals, String>,
+    shown: Shown,
 }
 
 struct SummaryLine {
@@ -90,10 +101,23 @@ struct PhoneForm {
     gift_message: String,
     /// The language of the customer's mails and documents.
     language: String,
-    /// The total on the button, in cents.
-    amount: String,
     /// Not empty if the form asks for the page that fits its choices, and orders nothing.
     update: String,
+    exit: Option<Exit>,
+}
+
+#[derive(Deserialize)]
+struct PhoneQuery {
+    #[serde(default)]
+    list: String,
+    /// Present if the details of the last unfinished order are wanted for this list.
+    resume: Option<String>,
+}
+
+impl PhoneForm {
+    fn rate_fields(&self) -> RateFields<'_> {
+        RateFields { sent: &self.delivery_rate, proposed: &self.default_rate }
+    }
 }
 
 /// An order that is being entered.
@@ -103,145 +127,180 @@ struct PhoneOrder<'a> {
     list: ScanList,
     customer: CustomerForm,
     form: PhoneForm,
+    shown: Shown,
+    /// What staff have typed and chosen.
+    entered: Pairs,
 }
+
+/// The status and the messages of a page that has placed no order.
+type Failure = (StatusCode, Vec<Error>);
 
 /// Returns the address of the page for this list.
 pub(super) fn href(list: &ScanList) -> String {
     format!("/desk/scan/phone?list={}", encode(&list.to_string()))
 }
 
-/// Shows the empty form.
+/// Shows the form, with what was entered before the list was changed.
 pub(crate) async fn show(Seller(desk): Seller) -> PageResult {
-    let form: PhoneForm = desk.query()?;
-    let order = PhoneOrder::new(&desk, desk.settings(), CustomerForm::default(), form)?;
-    if order.list.basket().is_none() {
-        return Ok(see_other(&super::href(&order.list)));
+    let query: PhoneQuery = desk.query()?;
+    let list = parse_list(Mode::Phone, &query.list)?;
+    if list.basket().is_none() {
+        return Ok(see_other(&super::href(&list)));
     }
-    Ok(order.render(StatusCode::OK, Vec::new()).await)
+    let Draft { subject, mut fields, .. } =
+        DraftCookie::PHONE_ORDER.read(&desk.shop, &desk.request, std::iter::once(desk.who().to_string()));
+    // An emptied list gets a new key. So the draft of another list may be this customer's, but only staff can tell.
+    let mut resume = None;
+    if subject != list.key.as_str() && query.resume.is_none() {
+        let name = std::mem::take(&mut fields).into_iter().find(|(field, _)| field == "name");
+        resume =
+            name.map(|(_, name)| Link::new(format!("{}&resume=1", href(&list)), desk.texts.desk_scan().resume(name)));
+    }
+    fields.push(("list".into(), query.list));
+    Ok(PhoneOrder::new(&desk, desk.settings(), fields)?.render(StatusCode::OK, Vec::new(), resume).await)
 }
 
-/// Places the order, and redirects to an empty list.
+/// Places the order, and redirects to an empty list. Any other response keeps what is entered in a draft.
 pub(crate) async fn place(SellerForm(desk, fields): SellerForm<Pairs>) -> PageResult {
-    let (customer, form): (CustomerForm, PhoneForm) = CustomerForm::split(fields)?;
-    let settings = desk.loaded_settings().await?;
-    let mut order = PhoneOrder::new(&desk, settings, customer, form)?;
-    let (status, errors) = match order.list.basket().filter(|_| order.form.update.is_empty()) {
-        None => (StatusCode::OK, Vec::new()),
-        Some(basket) => match Box::pin(order.place(basket)).await {
-            Ok(number) => return Ok(see_other(&format!("/desk/scan?mode=phone&placed={number}"))),
-            Err(failure) => failure,
+    let mut order = PhoneOrder::new(&desk, desk.loaded_settings().await?, fields)?;
+    let response = match (order.form.exit, order.list.basket().filter(|_| order.form.update.is_empty())) {
+        (Some(Exit::Save), _) => HttpResponse::NoContent().finish(),
+        (Some(Exit::Change | Exit::SignIn), _) => see_other(&super::href(&order.list)),
+        (None, None) => order.render(StatusCode::OK, Vec::new(), None).await,
+        (None, Some(basket)) => match Box::pin(order.place(basket)).await {
+            Ok(number) => {
+                let next_list = see_other(&format!("/desk/scan?mode=phone&placed={number}"));
+                return Ok(visitor::with_cookie(next_list, &DraftCookie::PHONE_ORDER.removal()));
+            }
+            Err((status, errors)) => order.render(status, errors, None).await,
         },
     };
-    Ok(order.render(status, errors).await)
+    let draft = Draft { subject: order.list.key.as_str().into(), fields: order.entered, ..Draft::default() };
+    let cookie = DraftCookie::PHONE_ORDER.write(&desk.shop, &desk.request, &desk.who().to_string(), draft);
+    Ok(visitor::with_cookie(response, &cookie))
 }
 
 impl<'a> PhoneOrder<'a> {
-    fn new(
-        desk: &'a Desk,
-        settings: Arc<ShopSettings>,
-        customer: CustomerForm,
-        form: PhoneForm,
-    ) -> Result<Self, Problem> {
+    fn new(desk: &'a Desk, settings: Arc<ShopSettings>, mut fields: Pairs) -> Result<Self, Problem> {
+        let mut shown = Shown::take_fields(&mut fields);
+        let mut entered = fields.clone();
+        entered.retain(|(name, value)| !value.is_empty() && !["list", "update", "exit"].contains(&name.as_str()));
+        let (customer, form): (CustomerForm, PhoneForm) = CustomerForm::split(fields)?;
+        shown.proposed_rate = form.rate_fields().accepted();
         let list = parse_list(Mode::Phone, &form.list)?;
-        Ok(Self { desk, settings, list, customer, form })
+        Ok(Self { desk, settings, list, customer, form, shown, entered })
     }
 
-    async fn place(&mut self, basket: Basket) -> Result<OrderNumber, (StatusCode, Vec<Error>)> {
-        let shop = &self.desk.shop;
-        let texts = self.desk.texts.desk_scan();
-        let seen = Seen::default();
-        let contents = shop.buying.checkout.contents(basket.lines().iter().map(|line| line.item), &seen).await;
-        let contents =
-            contents.map_err(|_| (StatusCode::SERVICE_UNAVAILABLE, vec![Error::in_field("", texts.order_again())]))?;
-        let mut recipient = self.recipient(contents).map_err(|errors| (StatusCode::UNPROCESSABLE_ENTITY, errors))?;
-        if self.form.amount.parse().is_ok_and(|cents| self.settings.lacks_buyer_address(&recipient.customer, cents)) {
-            self.customer.has_billing = "yes".into();
-            return Err((
-                StatusCode::UNPROCESSABLE_ENTITY,
-                vec![Error::in_field("billing_street", self.desk.texts.duties().needs_address())],
-            ));
-        }
-        if let Some(reason) = self.obstacle_to_link(&recipient) {
-            return Err((StatusCode::UNPROCESSABLE_ENTITY, vec![Error::in_field("payment", reason)]));
-        }
-        let is_discounted = recipient.discount().is_some();
+    async fn place(&mut self, basket: Basket) -> Result<OrderNumber, Failure> {
+        let (shop, invalid) = (&self.desk.shop, |errors| (StatusCode::UNPROCESSABLE_ENTITY, errors));
+        let customer = self.read_customer().map_err(invalid)?;
+        let choices = self.choices();
+        let is_discounted = choices.discount.is_some();
         if is_discounted && !self.desk.is_administrator() {
-            let quoted = self.quote_lines().await.map_err(|reason| Error::in_field("", reason));
-            let check = quoted.and_then(|quoted| staff_discount::check_for_seller(&quoted, self.desk.texts));
-            check.map_err(|error| (StatusCode::UNPROCESSABLE_ENTITY, vec![error]))?;
+            let check = staff_discount::check_for_seller(&self.offer().await.quote, self.desk.texts);
+            check.map_err(|error| invalid(vec![error]))?;
         }
-        recipient.awaited = self.awaited().await;
-        let result = match self.form.amount.parse() {
-            Ok(cents) => shop.buying.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,
-            Err(_) => Ok(None),
+        let request = OrderRequest {
+            source: Source::Books(basket),
+            customer: Some(customer),
+            language: self.language(),
+            choices,
+            shown: Some(self.shown.clone()),
+            buyer: PHONE.parse().unwrap_or_else(|_| unreachable!("the name is short and visible")),
+            key: self.list.key.clone(),
+            from: None,
         };
-        let (status, reason) = match result {
-            Ok(Some(order)) => {
-                if is_discounted {
-                    shop.changes.record(self.desk.who(), Note::DiscountGiven(order.number.short())).await;
-                }
-                return Ok(order.number);
+        let number = match shop.buying.checkout.place(&request, None).await {
+            Ok(placed) => placed.receipt.order.number,
+            Err(error) => return Err(self.explain(error).await),
+        };
+        if is_discounted {
+            shop.changes.record(self.desk.who(), Note::DiscountGiven(number.short())).await;
+        }
+        Ok(number)
+    }
+
+    async fn explain(&mut self, error: PlaceError) -> Failure {
+        let words = self.desk.texts.desk_scan();
+        let (status, reason) = match error {
+            PlaceError::Refused(obstacle) => return (StatusCode::UNPROCESSABLE_ENTITY, vec![self.describe(&obstacle)]),
+            PlaceError::Changed => (StatusCode::CONFLICT, words.check_total().into()),
+            PlaceError::Purchase(PurchaseError::Refused(Refused::Short { lines })) => {
+                (StatusCode::CONFLICT, self.correct_list(lines).await)
             }
-            Ok(None) => (StatusCode::CONFLICT, texts.check_total().into()),
-            Err(PurchaseError::Refused(Refused::Short { lines })) => {
-                let mut titles = Vec::new();
-                let mut do_all_wait = true;
-                for line in lines {
-                    self.list.set_stock(line.item, line.left.unwrap_or(0));
-                    let book = shop.books.browse.book(line.item, &Seen::default()).await;
-                    do_all_wait &=
-                        book.is_ok_and(|found| self.list.decide_wait(found.value.state(), self.settings.today()));
-                    titles.push(title_of(shop, self.desk.texts, line.item).await);
-                }
-                let titles = titles.join("; ");
-                (
-                    StatusCode::CONFLICT,
-                    if do_all_wait {
-                        self.desk.texts.desk_waiting().waits_now(titles)
-                    } else {
-                        texts.sold_meanwhile(titles)
-                    },
-                )
-            }
-            Err(PurchaseError::Refused(Refused::OtherBasket { .. })) => {
+            PlaceError::Purchase(PurchaseError::Refused(Refused::OtherBasket { .. })) => {
                 self.list.key = derived_key(&self.list.key, "again");
-                (StatusCode::CONFLICT, texts.ordered_before().into())
+                (StatusCode::CONFLICT, words.ordered_before().into())
             }
-            Err(_) => (StatusCode::SERVICE_UNAVAILABLE, texts.order_again().into()),
+            _ => (StatusCode::SERVICE_UNAVAILABLE, words.order_again().into()),
         };
-        Err((status, vec![Error::in_field("", reason)]))
+        (status, vec![Error::in_field("", reason)])
     }
 
-    /// Returns why the customer could not pay through a link.
-    fn obstacle_to_link(&self, recipient: &Recipient) -> Option<String> {
-        let total_cents = self.form.amount.parse().ok();
-        recipient.pays_online().then(|| online_obstacle(&self.desk.shop, self.desk.texts, total_cents))?
+    fn describe(&mut self, obstacle: &Obstacle) -> Error {
+        let texts = self.desk.texts;
+        if *obstacle == Obstacle::NeedsAddress {
+            self.customer.has_billing = "yes".into();
+        }
+        match (obstacle.describe(texts, &self.desk.shop.currency), obstacle) {
+            (Some((field, text)), _) => Error { field, text },
+            (None, Obstacle::Code(CodeError::Inapplicable(reason))) => staff_discount::explain(*reason, texts),
+            (None, _) => Error::in_field("payment", texts.desk_scan().choose_payment()),
+        }
     }
 
-    async fn awaited(&self) -> Vec<AwaitedLine> {
-        let items = self.list.lines.iter().filter(|line| line.waits).filter_map(ScanLine::item);
-        let books = self.desk.shop.books.browse.known_books(items.clone().collect()).await.unwrap_or_default();
-        let expectation = |item| {
-            books
-                .get(&item)
-                .map_or(Expectation::NoDate, |book| self.desk.shop.books.sourcing.staff_expectation(book.state()))
-        };
-        items.map(|item| AwaitedLine { item, expectation: expectation(item) }).collect()
+    /// Lets the lines that a catalog has refused wait, or removes the missing copies. Returns what it has done.
+    async fn correct_list(&mut self, lines: Vec<Shortfall>) -> String {
+        let (shop, texts) = (&self.desk.shop, self.desk.texts);
+        let mut titles = Vec::new();
+        let mut do_all_wait = true;
+        for line in lines {
+            self.list.set_stock(line.item, line.left.unwrap_or(0));
+            let book = shop.books.browse.book(line.item, &Seen::default()).await;
+            do_all_wait &= book.is_ok_and(|found| self.list.decide_wait(found.value.state(), self.settings.today()));
+            titles.push(title_of(shop, texts, line.item).await);
+        }
+        let titles = titles.join("; ");
+        if do_all_wait { texts.desk_waiting().waits_now(titles) } else { texts.desk_scan().sold_meanwhile(titles) }
     }
 
-    fn recipient(&self, contents: Contents) -> Result<Recipient, Vec<Error>> {
+    fn choices(&self) -> Choices {
+        let waiting: BTreeSet<_> =
+            self.list.lines.iter().filter(|line| line.waits).filter_map(ScanLine::item).collect();
+        Choices {
+            channel: Channel::Phone,
+            destination: self.destination(),
+            rate: self.form.rate_fields().chosen(),
+            payment: payment_method::from_form_value(&self.form.payment),
+            exemption: self.exemption(),
+            discount: self.discount().ok().flatten().map(DiscountChoice::Staff),
+            may_wait: waiting.clone(),
+            lacking: waiting,
+            ..Choices::default()
+        }
+    }
+
+    async fn offer(&self) -> Offer {
+        let lines = self.list.basket().map_or_default(Vec::from);
+        self.desk.shop.buying.checkout.offer(&lines, &self.choices(), &Seen::default()).await
+    }
+
+    fn read_customer(&self) -> Result<Customer, Vec<Error>> {
         let texts = self.desk.texts;
         let mut reader = FieldReader::new(texts);
-        let customer = self.customer.read_with(EmailRule::OrPhone, self.handover(), &mut reader);
+        let choices = self.choices();
+        let customer = self.customer.read_with(EmailRule::OrPhone, choices.handover(), &mut reader);
         let note = reader.optional("note", texts.checkout().note(), &self.form.note);
         let gift_message = self.form.gift_message.replace("\r\n", "\n");
         let gift_message = reader.paragraphs("gift_message", texts.checkout().gift_message(), &gift_message);
-        let delivery_rate = reader.optional(rate_choice::FIELD, texts.rates().choice(), &self.form.delivery_rate);
-        let not_offered = Error::in_field("payment", texts.desk_scan().choose_payment());
-        if payment_method::from_form_value(&self.form.payment) != Some(self.payment()) {
-            reader.refuse(not_offered.field, not_offered.text.clone());
-        } else if self.payment().is_online() && self.customer.email.trim().is_empty() {
-            reader.refuse("email", texts.desk_scan().link_needs_email());
+        let delivery_rate =
+            reader.optional(rate_choice::FIELD, texts.rates().choice(), &choices.rate.unwrap_or_default());
+        match choices.payment {
+            None => reader.refuse("payment", texts.desk_scan().choose_payment()),
+            Some(payment) if payment.is_online() && self.customer.email.trim().is_empty() => {
+                reader.refuse("email", texts.desk_scan().link_needs_email());
+            }
+            Some(_) => (),
         }
         match self.exemption() {
             None if !self.form.exemption.is_empty() => reader.refuse("exemption", texts.tax().unknown_reason()),
@@ -250,28 +309,11 @@ impl<'a> PhoneOrder<'a> {
             }
             None | Some(_) => (),
         }
-        let discount = self.discount().unwrap_or_else(|error| {
-            reader.refuse(error.field, error.text);
-            None
-        });
-        let Some(customer) = customer.filter(|_| reader.errors.is_empty()) else { return Err(reader.errors) };
-        let customer = Customer { delivery_rate, note, gift_message, ..customer };
-        let recipient = self.settings.phone_recipient(
-            customer,
-            contents,
-            self.payment(),
-            self.language(),
-            &self.desk.shop.currency,
-        );
-        let mut recipient = recipient.map_err(|error| match error {
-            RecipientError::NoDelivery(error) => vec![rate_choice::explain(error, texts)],
-            RecipientError::PaymentNotOffered(..) => vec![not_offered],
-        })?;
-        recipient.taxes.exemption = self.exemption();
-        if let Some(discount) = discount {
-            recipient.grant(discount).map_err(|reason| vec![staff_discount::explain(reason, texts)])?;
+        if let Err(error) = self.discount() {
+            reader.errors.push(error);
         }
-        Ok(recipient)
+        let customer = customer.filter(|_| reader.errors.is_empty()).ok_or(reader.errors)?;
+        Ok(Customer { payment: choices.payment, delivery_rate, note, gift_message, ..customer })
     }
 
     fn discount_form(&self) -> DiscountForm<'_> {
@@ -302,51 +344,16 @@ impl<'a> PhoneOrder<'a> {
         destination.filter(|_| self.form.handover == "delivery")
     }
 
-    fn rate_choice(&self, quoted: &[QuoteLine]) -> Option<RateChoice<'_>> {
-        let contents = Contents::from_lines(quoted);
-        Some(RateChoice {
-            settings: &self.settings,
-            destination: self.destination()?,
-            contents,
-            sent: &self.form.delivery_rate,
-            sent_default: &self.form.default_rate,
-            goods_cents: quoted.iter().map(|one| one.line.cost.times(one.line.quantity.units())).sum(),
-            free_from: None,
-        })
-    }
-
-    fn handover(&self) -> Handover {
-        if self.destination().is_some() { Handover::Delivery } else { Handover::Collection }
-    }
-
-    /// The way to pay that the page shows as chosen: the form's if the shop offers it, otherwise the first.
-    fn payment(&self) -> Payment {
-        let offered = self.settings.phone_payment_methods(self.handover());
-        payment_method::from_form_value(&self.form.payment)
-            .filter(|chosen| offered.contains(chosen))
-            .unwrap_or(offered[0])
-    }
-
     fn language(&self) -> Language {
         self.form.language.parse().unwrap_or(self.desk.texts.language)
     }
 
-    /// Returns the books at their prices, or why those are not known.
-    async fn quote_lines(&self) -> Result<Vec<QuoteLine>, String> {
-        let unknown = self.desk.texts.desk_scan().no_total();
-        let basket = self.list.basket().ok_or(unknown)?;
-        let discount = self.discount().map_err(|error| error.text)?;
-        let quote =
-            self.desk.shop.buying.checkout.quote_with(basket.lines(), discount.as_ref(), &Seen::default()).await;
-        quote.ok_or(unknown)?.map_err(|reason| staff_discount::explain(reason, self.desk.texts).text)
-    }
-
-    async fn summary_lines(&self, quoted: &[QuoteLine]) -> Vec<SummaryLine> {
-        let awaited = self.awaited().await;
+    async fn summary_lines(&self, offer: &Offer) -> Vec<SummaryLine> {
         let mut lines = Vec::new();
-        for line in quoted.iter().map(|quote| quote.line) {
+        for line in offer.quote.iter().map(|quote| quote.line) {
             let (copies, title) = (line.quantity.units(), title_of(&self.desk.shop, self.desk.texts, line.item).await);
-            let expectation = awaited.iter().find(|awaited| awaited.item == line.item).map(|line| line.expectation);
+            let expectation =
+                offer.awaited.iter().find(|awaited| awaited.item == line.item).map(|line| line.expectation);
             let money = |price: Money| self.desk.money(price.times(copies));
             let regular = line.regular.map(|regular| money(regular.price()));
             lines.push(SummaryLine { copies, title, price: money(line.cost), regular, expectation });
@@ -354,22 +361,26 @@ impl<'a> PhoneOrder<'a> {
         lines
     }
 
-    /// Returns the total in cents with its rows, or why there is none.
-    fn total(&self, quoted: &[QuoteLine]) -> Result<(u64, Totals), String> {
-        let (texts, currency) = (self.desk.texts, &self.desk.shop.currency);
-        let shipment = self.rate_choice(quoted).map(|choice| choice.shipment()).transpose();
-        let shipment = shipment.map_err(|_| texts.desk_scan().no_rate())?;
-        let taxes = self.settings.pricing.taxes(self.destination().as_ref(), self.settings.today(), currency);
-        let taxes = Taxes { exemption: self.exemption(), ..taxes };
-        let amounts = pricing::amounts(taxes.clone(), shipment.as_ref(), quoted);
-        let delivery = shipment.map(|shipment| texts.delivery_name(Some(&shipment.rate.name)));
-        let mut totals = Totals::new(texts, currency, &amounts, delivery).without_guessed_tax(&taxes, quoted);
-        if let Ok(Some(discount)) = self.discount() {
-            totals.note_discount(texts, currency, &discount.name, discount_cents(quoted.iter().map(|one| &one.line)));
+    /// Returns the rows of the total, or why there is none.
+    fn total(&self, offer: &Offer) -> Result<Totals, String> {
+        let (texts, currency) = (self.desk.texts, &offer.currency);
+        if !offer.is_priced() || offer.quote.is_empty() {
+            return Err(texts.desk_scan().no_total().into());
+        }
+        self.discount().map_err(|error| error.text)?;
+        if let Some(CodeError::Inapplicable(reason)) = offer.discount.as_ref().and_then(|entered| entered.refusal) {
+            return Err(staff_discount::explain(reason, texts).text);
+        }
+        offer.total().ok_or(texts.desk_scan().no_rate())?;
+        let delivery = offer.delivery().map(|shipment| texts.delivery_name(Some(&shipment.rate.name)));
+        let totals = Totals::new(texts, currency, &offer.first.amounts, delivery);
+        let mut totals = totals.without_guessed_tax(&offer.taxes, &offer.quote);
+        if let Some(discount) = offer.granted_discount() {
+            totals.note_discount(texts, currency, &discount.name, offer.saving().cents());
         }
         let cut = self.discount_form().exceeded_cap(&self.settings).map(|cap| texts.desk_discounts().cut_to_cap(cap));
         totals.tax_notes.extend(cut.map(|label| TotalsRow { label, amount: String::new() }));
-        Ok((amounts.total_cents(), totals))
+        Ok(totals)
     }
 
     fn extra_fields(&self, errors: &[Error]) -> Fields {
@@ -406,21 +417,18 @@ impl<'a> PhoneOrder<'a> {
         (!self.exemptions().is_empty()).then(|| Fields::new(texts, vec![field], errors))
     }
 
-    async fn render(&self, status: StatusCode, errors: Vec<Error>) -> HttpResponse {
-        let (texts, customer, handover) = (self.desk.texts, &self.customer, self.handover());
-        let is_delivery = handover == Handover::Delivery;
-        let quoted = self.quote_lines().await;
-        let known = quoted.as_deref().unwrap_or_default();
-        let goods_cents = known.iter().map(|one| one.line.cost.times(one.line.quantity.units())).sum();
+    async fn render(&self, status: StatusCode, errors: Vec<Error>, resume: Option<Link>) -> HttpResponse {
+        let offer = &self.offer().await;
+        let (texts, customer, handover) = (self.desk.texts, &self.customer, offer.handover());
         let rates =
-            self.rate_choice(known).map(|choice| choice.options(texts, &self.desk.shop.currency, &[goods_cents]));
+            self.destination().map(|destination| RateChoice { offer, destination, fields: self.form.rate_fields() });
         let payment_choice = |method: Payment| {
             let label = if method.is_online() {
                 texts.desk_scan().payment_link(self.settings.advance_days().into())
             } else {
                 payment_method::label(method, handover, texts).into()
             };
-            Choice::new(payment_method::form_value(method), label).selected_if(method == self.payment())
+            Choice::new(payment_method::form_value(method), label).selected_if(method == offer.payment)
         };
         let countries = self.settings.delivery().countries();
         let delivery = || customer.delivery_fields(texts, &countries, true, &errors).without_autocomplete();
@@ -432,21 +440,23 @@ impl<'a> PhoneOrder<'a> {
             back: super::href(&self.list),
             confirmed_email: customer.email_to_confirm(&errors).into(),
             contact: customer.contact_fields_with(EmailRule::OrPhone, texts, hints, &errors).without_autocomplete(),
-            is_delivery,
+            is_delivery: handover == Handover::Delivery,
             delivery: (!countries.is_empty()).then(delivery),
             uses_billing: customer.uses_billing(),
             billing: customer.billing_fields(texts, self.settings.country(), &errors).without_autocomplete(),
             delivery_country: customer.delivery.country().or(countries.first().copied()).map_or_default(String::from),
             billing_country: customer.billing.country().or(self.settings.country()).map_or_default(String::from),
-            rates: rates.unwrap_or_default(),
+            rates: rates.map_or_default(|rates| rates.options(texts)),
             company: customer.organisation_fields(texts, &errors),
             exemption: self.exemption_field(&errors),
-            payments: self.settings.phone_payment_methods(handover).into_iter().map(payment_choice).collect(),
+            payments: offer.methods.iter().copied().map(payment_choice).collect(),
             extras: self.extra_fields(&errors),
-            lines: self.summary_lines(known).await,
-            total: quoted.as_deref().map_err(String::clone).and_then(|quoted| self.total(quoted)),
+            lines: self.summary_lines(offer).await,
+            total: self.total(offer),
+            shown: Shown::from_offer(offer),
             discount: self.discount_form().fields(texts, &self.settings, &errors),
             errors,
+            resume,
         };
         private_page(status, &page)
     }

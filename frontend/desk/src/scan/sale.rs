@@ -7,8 +7,8 @@ use actix_web::http::StatusCode;
 use domain::order::Order;
 use domain::sale::{Line, Refused, SoldLine};
 use domain::{Fulfilment, IdempotencyKey, ItemId, OrderId, OrderNumber, Problem, Shortfall};
-use shop::buying::purchases::PurchaseError;
 use shop::buying::counter::HandOverError;
+use shop::buying::purchases::PurchaseError;
 use shop::common::derived_key;
 use web::page::title_of;
 

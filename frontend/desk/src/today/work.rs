@@ -1,6 +1,7 @@
 //! The orders that wait for staff: how many each list has, and the oldest to pack.
 
 use crate::orders::row::OrderRow;
+use crate::orders::times::waited;
 use crate::orders::{put_aside, work_lists};
 use crate::to_order::SupplyTab;
 use desk_frame::access::Desk;
@@ -191,25 +192,5 @@ const fn is_listed_apart(to_do: ToDo) -> bool {
         | ToDo::WaitingMail
         | ToDo::DocumentAwaitsSettings
         | ToDo::DocumentAwaitsCustomer => true,
-    }
-}
-
-/// Formats a time of waiting: `5 min`, `41 hours`, `3 days`.
-pub(crate) fn waited(texts: Texts, minutes: u64) -> String {
-    match minutes / 60 {
-        0 => texts.desk_today().minutes(minutes.max(1)),
-        hours @ 1..48 => texts.desk_today().hours().format(hours),
-        hours => texts.desk_today().days(hours / 24),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_wait_is_rounded_down_to_its_largest_useful_unit() {
-        let waits = [0, 59, 60, 2_879, 2_880].map(|minutes| waited(text::ENGLISH, minutes));
-        assert_eq!(waits, ["1 min", "59 min", "1 hour", "47 hours", "2 days"]);
     }
 }

@@ -20,8 +20,8 @@ mod refill;
 
 pub use by_title::read_version;
 pub(crate) use checkout::CartBuyer;
-pub(crate) use purchase::CartStop;
 pub use merge::{CartMerge, MergedTitle};
+pub(crate) use purchase::CartStop;
 pub use refill::Refill;
 
 use super::purchases::Purchases;

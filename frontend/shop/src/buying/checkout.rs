@@ -9,6 +9,8 @@
 //!
 //! A repeated request gets its order, whatever has changed since. Only `place.rs` knows about that.
 
+#[cfg(test)]
+mod agreement;
 mod cards;
 mod offer;
 mod place;
@@ -25,8 +27,6 @@ pub use request::{Channel, Choices, DiscountChoice, OrderRequest, Source};
 pub use rules::Obstacle;
 pub use shown::Shown;
 
-pub(crate) use offer::Facts;
-
 use super::cart::Carts;
 use super::codes::Codes;
 use super::purchases::Purchases;
@@ -37,7 +37,7 @@ use crate::stock::queues::Outage;
 use domain::Problem;
 use domain::sale::{Line, QuoteLine};
 use futures::future::join_all;
-use offer::Article;
+use offer::{Article, Facts};
 use serve::clock;
 use session::Seen;
 use std::sync::Arc;
@@ -58,7 +58,13 @@ impl Checkout {
         orders: &Arc<OrderService>,
         sourcing: Sourcing,
     ) -> Self {
-        Self { purchases: Arc::clone(purchases), carts: Arc::clone(carts), codes: Arc::clone(codes), orders: Arc::clone(orders), sourcing }
+        Self {
+            purchases: Arc::clone(purchases),
+            carts: Arc::clone(carts),
+            codes: Arc::clone(codes),
+            orders: Arc::clone(orders),
+            sourcing,
+        }
     }
 
     /// Returns what the shop would sell these lines for. It is an offer also if something stands in the way of an order.

@@ -96,7 +96,7 @@ impl Codes {
             settings: Arc::clone(settings),
             currency: Arc::clone(currency),
             cards: Arc::clone(cards),
- pages: Arc::clone(pages),
+            pages: Arc::clone(pages),
         }
     }
 

@@ -150,7 +150,8 @@ impl Purchases {
     /// Returns the error to give in place of any refusal, while an earlier request for this order is unanswered and may still succeed.
     pub(super) fn doubt(&self, order: OrderId) -> Option<PurchaseError> {
         let error = PurchaseError::Unreachable("an earlier request for this order is unanswered".into());
-        Some(self.orders.unsent_purchase_error(order, error)).filter(|error| matches!(error, PurchaseError::Uncertain(_)))
+        Some(self.orders.unsent_purchase_error(order, error))
+            .filter(|error| matches!(error, PurchaseError::Uncertain(_)))
     }
 
     /// Requests the email that tells the shop of an anonymous order. Other orders request it in their terms. A failure

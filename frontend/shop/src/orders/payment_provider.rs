@@ -5,11 +5,11 @@ pub(crate) mod unreadable;
 
 use crate::common::currency::{Currency, smallest_payment};
 use domain::OrderNumber;
+use domain::Total;
 use domain::online_payment::PAYMENT_WINDOW_MS;
 use domain::order::Order;
 use order_rules::online_payment::payment_url;
 use parking_lot::{Mutex, MutexGuard};
-use domain::Total;
 use payments::stripe::{Stripe, StripeApi, currency_for};
 use payments::{Failure, Item, Provider as _, SessionRequest};
 use settings::{SettingsStore, ShopSettings};

@@ -14,6 +14,7 @@ use shop::admin::privacy::{Deletion, delete_account, export_account};
 use shop::people::accounts::AccountError;
 use text::Link;
 use web::dialog::{Choices, Dialog, Input};
+use web::draft::DraftCookie;
 use web::failure::PageResult;
 use web::field::Choice;
 use web::form_error::Error;
@@ -90,7 +91,7 @@ pub(super) async fn delete(shop: Data<Shop>, Form(fields): Form<AccountDataForm>
             &shop,
             &request,
             &session.signed_out(session::new_id()),
-            see_other("/sign-in?out=deleted"),
+            visitor::with_cookie(see_other("/sign-in?out=deleted"), &DraftCookie::CHECKOUT.removal()),
         ),
         Ok(Deletion::OpenOrder(number)) => {
             form.refuse(StatusCode::CONFLICT, Error::in_field("", texts.accounts().delete_open_order(number.short())))

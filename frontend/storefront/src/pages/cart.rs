@@ -126,7 +126,9 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let cart = load_cart(&shop, &session, "/cart").await?;
     let texts = visitor::texts(&request);
     let notice = match &done.refilled {
-        Some(short) => Some(Notice { lacks_card: done.card.is_some(), ..refill_notice(&shop, texts, &cart, short).await }),
+        Some(short) => {
+            Some(Notice { lacks_card: done.card.is_some(), ..refill_notice(&shop, texts, &cart, short).await })
+        }
         None if done.emptied.is_some() && cart.lines.is_empty() => {
             Some(Notice { text: texts.cart().emptied(), ..Notice::default() })
         }

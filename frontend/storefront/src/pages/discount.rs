@@ -118,7 +118,8 @@ impl<'a> EnteredCode<'a> {
 
     /// Whether it may apply later, with other books or on another day.
     pub(super) fn is_worth_keeping(&self) -> bool {
-        self.name.parse::<CodeName>().is_ok() && !matches!(self.refusal, Some(CodeError::Unknown | CodeError::Expired(_)))
+        self.name.parse::<CodeName>().is_ok()
+            && !matches!(self.refusal, Some(CodeError::Unknown | CodeError::Expired(_)))
     }
 }
 

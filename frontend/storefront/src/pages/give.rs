@@ -126,7 +126,9 @@ impl GiftRefusal {
 
     fn from_mark_error(texts: Texts, error: GiftError) -> Self {
         let problem = match error {
-            GiftError::AllGiven => return Self::WithMessage(StatusCode::CONFLICT, texts.gifts().given_by_other().into()),
+            GiftError::AllGiven => {
+                return Self::WithMessage(StatusCode::CONFLICT, texts.gifts().given_by_other().into());
+            }
             GiftError::Order(_) => OrderLookupError::Unreachable.into(),
             GiftError::Mark(error) => in_words(error),
         };

@@ -72,13 +72,20 @@ pub(super) async fn submit(
     };
     session.saw_in_cart(refill.cart.units());
     let short: Vec<String> = refill.short.iter().map(ToString::to_string).collect();
-    let response = restore_entries(&shop, &request, &session, &order, format!("/cart?refilled={}", short.join("."))).await;
+    let response =
+        restore_entries(&shop, &request, &session, &order, format!("/cart?refilled={}", short.join("."))).await;
     Ok(visitor::with_session(&shop, &request, &session, no_store(response)))
 }
 
 /// Redirects to the cart with what the customer had entered for the order. The browser that has placed it still has all of that in its
 /// draft. Any other gets the details and the code from the order, which does not know the codes of its gift cards.
-async fn restore_entries(shop: &Shop, request: &HttpRequest, session: &Session, order: &Order, cart: String) -> HttpResponse {
+async fn restore_entries(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &Session,
+    order: &Order,
+    cart: String,
+) -> HttpResponse {
     let draft = draft::load(shop, request, session).await;
     let had_card = order.checkout_card_cents() > 0 && balances::checkout_refusal(order).is_none();
     let mut response = see_other(&if had_card && draft.cards.is_empty() { cart + "&card=1" } else { cart });

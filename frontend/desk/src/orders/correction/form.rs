@@ -1,7 +1,6 @@
 //! The fields of the three corrections, and what they ask for.
 
 use super::Values;
-use super::preview::part_name;
 use desk_frame::access::Desk;
 use domain::ItemId;
 use domain::correction::{CreditReason, ReissueReason, RemovalReason};
@@ -16,6 +15,7 @@ use serde::de::DeserializeOwned;
 use serde_json::json;
 use shop::orders::corrections::names_taxed_address;
 use shop::orders::corrections::{Correction, InvoiceChanges, PlanError};
+use text::Texts;
 use text::typed_amounts::parse_amount;
 use web::copies_form::{keep_value, parse_remainders};
 use web::field::{Choice, Control, Field};
@@ -290,4 +290,8 @@ fn is_customer_newer(order: &Order) -> bool {
         _ => None,
     });
     latest.unwrap_or(false)
+}
+
+pub(super) fn part_name(texts: Texts, order: &Order, item: Option<ItemId>) -> String {
+    item.map_or_else(|| texts.orders().delivery().into(), |item| texts.sold_title(order, item))
 }

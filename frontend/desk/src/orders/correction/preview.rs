@@ -1,14 +1,14 @@
 //! What a correction will do to an order, in words.
 
-use super::form::CorrectionForm;
+use super::form::{CorrectionForm, part_name};
 use crate::orders::online_refund::added_refund;
 use crate::orders::outcome::balance;
 use document_text::Addressee;
+use domain::Problem;
 use domain::correction::Credit;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
-use domain::{ItemId, Problem};
 use order_rules::events::with_event;
 use order_rules::split_delivery::Canceller;
 use pricing::Destination;
@@ -110,10 +110,6 @@ fn doubts(form: &CorrectionForm<'_>, changed: &Order, recipient: &Addressee) -> 
         doubts.push(texts.duties().needs_address().into());
     }
     doubts
-}
-
-pub(super) fn part_name(texts: Texts, order: &Order, item: Option<ItemId>) -> String {
-    item.map_or_else(|| texts.orders().delivery().into(), |item| texts.sold_title(order, item))
 }
 
 pub(in crate::orders) fn describe_credit(texts: Texts, currency: &str, order: &Order, credit: Credit) -> String {

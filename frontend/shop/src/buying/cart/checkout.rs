@@ -74,7 +74,8 @@ impl Carts {
             let seen = &mut session.seen;
             step = match step {
                 CheckoutStep::Decide => {
-                    let (next, changed) = self.decide(&cart, &mut purchase, &mut compared).await.map_err(CartStop::Cart)?;
+                    let (next, changed) =
+                        self.decide(&cart, &mut purchase, &mut compared).await.map_err(CartStop::Cart)?;
                     written = changed;
                     next
                 }
@@ -82,10 +83,12 @@ impl Carts {
                     let is_accepted = buyer.accepts(&basket, seen).await;
                     purchase.compared(basket, is_accepted)
                 }
-                CheckoutStep::LoadOrder(order) => purchase.handle_loaded_order(match self.purchases.find(order).await {
-                    Ok(Some(receipt)) => Ok(Some(self.purchases.finish(receipt, seen).await)),
-                    other => other,
-                }),
+                CheckoutStep::LoadOrder(order) => {
+                    purchase.handle_loaded_order(match self.purchases.find(order).await {
+                        Ok(Some(receipt)) => Ok(Some(self.purchases.finish(receipt, seen).await)),
+                        other => other,
+                    })
+                }
                 CheckoutStep::Buy(order, basket) => {
                     purchase.handle_purchase_result(buyer.buy(order, basket, purchase.is_first_attempt(), seen).await)
                 }

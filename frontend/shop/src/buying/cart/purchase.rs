@@ -98,10 +98,7 @@ impl CartCheckout {
     /// Begins a checkout with the caller's key.
     pub(super) fn begin(cart_orders: CartOrders, key: IdempotencyKey) -> (Self, CheckoutStep) {
         let next = cart_orders.slot(1);
-        (
-            Self { cart_orders, key, next, restarts: 0, accepted: None, state: State::Deciding },
-            CheckoutStep::Decide,
-        )
+        (Self { cart_orders, key, next, restarts: 0, accepted: None, state: State::Deciding }, CheckoutStep::Decide)
     }
 
     /// Returns the next step for the current cart, and whether the cart was changed. Store a change before the step.

@@ -85,7 +85,8 @@ mod tests {
 
     fn shares(balances: &[u64], total_cents: u64) -> Vec<u64> {
         let ending = "7K2M".parse().expect("an ending");
-        let card = FoundCard { id: BalanceId(uuid::Uuid::nil()), ending, balance: Balance::default(), is_available: true };
+        let card =
+            FoundCard { id: BalanceId(uuid::Uuid::nil()), ending, balance: Balance::default(), is_available: true };
         let enter = |cents: &u64| EnteredCard { typed: String::new(), result: Ok((card, Total::from_cents(*cents))) };
         let payment =
             GiftCardPayment { entered: balances.iter().map(enter).collect(), smallest_rest: Total::from_cents(50) };

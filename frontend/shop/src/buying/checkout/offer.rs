@@ -20,12 +20,12 @@ use settings::{ShopSettings, payment_method};
 use std::sync::Arc;
 
 /// Everything that is read for an offer.
-pub(crate) struct Facts {
+pub(super) struct Facts {
     pub(super) settings: Arc<ShopSettings>,
     pub(super) currency: String,
     pub(super) now_ms: u64,
     /// The lines at their prices without a discount.
-    pub(crate) quote: Vec<QuoteLine>,
+    pub(super) quote: Vec<QuoteLine>,
     /// The books of these lines.
     pub(super) articles: Vec<Article>,
     /// Why the other lines have no book: it is unknown or archived, or no catalog responds.
@@ -91,7 +91,7 @@ pub struct OfferedOrder {
 
 impl Facts {
     /// The facts of an empty basket.
-    pub(crate) fn new(settings: Arc<ShopSettings>, currency: &str, now_ms: u64) -> Self {
+    pub(super) fn new(settings: Arc<ShopSettings>, currency: &str, now_ms: u64) -> Self {
         Self {
             settings,
             currency: currency.into(),
@@ -146,7 +146,11 @@ impl Facts {
             };
             Some(AwaitedLine { item, expectation: expectation? })
         };
-        self.articles.iter().filter(|article| choices.may_wait.contains(&article.line.item)).filter_map(awaited).collect()
+        self.articles
+            .iter()
+            .filter(|article| choices.may_wait.contains(&article.line.item))
+            .filter_map(awaited)
+            .collect()
     }
 
     /// Returns the awaited copies that get a later order of their own.
@@ -207,7 +211,7 @@ impl Choices {
 }
 
 impl Offer {
-    pub(crate) fn new(mut facts: Facts, choices: &Choices) -> Self {
+    pub(super) fn new(mut facts: Facts, choices: &Choices) -> Self {
         let free_delivery_from = facts.apply_discount(choices);
         let mut shipment = facts.shipment(choices);
         // A cancellation applies the tariff again, so the tariff has to change, and not only the price.
@@ -240,7 +244,10 @@ impl Offer {
             first: order(first),
             later: (!later.is_empty()).then(|| order(later)),
             cards: GiftCardPayment::new(cards, may_charge, Total::from_cents(smallest_rest), now_ms),
-            payment: choices.payment.filter(|chosen| methods.contains(chosen)).unwrap_or(payment_method::default_of(&methods)),
+            payment: choices
+                .payment
+                .filter(|chosen| methods.contains(chosen))
+                .unwrap_or(payment_method::default_of(&methods)),
             shortfalls: outage.shortfalls,
             is_provider_refusing: facts.is_provider_refusing,
             settings,

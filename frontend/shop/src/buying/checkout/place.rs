@@ -3,10 +3,10 @@
 //! Each source of books has its own way to find the id of its order. With that id, the rule is the same for all: if the order exists,
 //! it is the answer, whatever the prices, codes, cards and settings are by now. Otherwise the offer decides.
 
+use super::Checkout;
 use super::offer::Offer;
 use super::request::{Choices, OrderRequest, Source};
 use super::rules::Obstacle;
-use super::Checkout;
 use crate::buying::cart::{CartBuyer, CartError, CartStop};
 use crate::buying::gifts::{Gift, GiftOrder, Marked};
 use crate::buying::purchases::{PurchaseError, other_order};
@@ -47,7 +47,10 @@ pub enum PlaceError {
     Invalid(Problem),
     /// Another order got this one's gift card or code first, so it is cancelled. Its books are back where they came from, if
     /// `can_order_again`.
-    LostRace { order: Box<Order>, can_order_again: bool },
+    LostRace {
+        order: Box<Order>,
+        can_order_again: bool,
+    },
     /// Other people give all the copies that the gift list asks for.
     AllGiven,
     EmptyCart,
@@ -73,7 +76,9 @@ impl Checkout {
         let placed = match &request.source {
             Source::Cart if !has_session => Err(PlaceError::EmptyCart),
             Source::Cart => Box::pin(self.order_cart(request, session)).await,
-            Source::Books(basket) => Box::pin(self.order_by_key(request, &request.key, basket, &mut session.seen)).await,
+            Source::Books(basket) => {
+                Box::pin(self.order_by_key(request, &request.key, basket, &mut session.seen)).await
+            }
             Source::Gift(gift, marked) => Box::pin(self.order_gift(request, gift, marked, &mut session.seen)).await,
             Source::GiftCard(amount) => {
                 let basket = Basket::single(gift_card::ARTICLE, Quantity::ONE);
@@ -170,7 +175,9 @@ impl Checkout {
                 Ok(self.purchases.finish(receipt, seen).await.into())
             }
             // The other tiers recognise a repeat too, so a failed lookup does not stop a sale.
-            (Ok(None) | Err(_), Ok(offer)) => Ok(self.sell(order, basket.clone(), offer.as_ref(), request, seen).await?),
+            (Ok(None) | Err(_), Ok(offer)) => {
+                Ok(self.sell(order, basket.clone(), offer.as_ref(), request, seen).await?)
+            }
             // The page keeps its key, so the next request finds an order that is still on its way.
             (Ok(None), Err(PlaceError::Changed)) => Err(PlaceError::Changed),
             (Ok(None), Err(error)) => Err(self.purchases.doubt(order).map_or_else(|| error.clone(), PlaceError::from)),
@@ -217,7 +224,8 @@ impl Checkout {
             };
             let placed = self.order_once(earlier, &basket, &decision, request, seen).await?;
             let order = &placed.receipt.order;
-            if placed.customer.is_some() || order.buyer == request.buyer && order.fulfilment() != Fulfilment::Cancelled {
+            if placed.customer.is_some() || order.buyer == request.buyer && order.fulfilment() != Fulfilment::Cancelled
+            {
                 return Ok(placed);
             }
             rivals.push(placed.receipt);
@@ -314,7 +322,8 @@ fn check_anonymous(choices: &Choices) -> Result<(), PlaceError> {
     let problem = if choices.discount.is_some() {
         Problem::definite(ProblemKind::CodeRefused, "A code needs a customer: nothing was bought.").at("discount_code")
     } else if !choices.cards.is_empty() {
-        Problem::definite(ProblemKind::GiftCardRefused, "A gift card needs a customer: nothing was bought.").at("gift_cards")
+        Problem::definite(ProblemKind::GiftCardRefused, "A gift card needs a customer: nothing was bought.")
+            .at("gift_cards")
     } else {
         return Ok(());
     };
@@ -324,9 +333,10 @@ fn check_anonymous(choices: &Choices) -> Result<(), PlaceError> {
 impl From<PlaceError> for Problem {
     fn from(error: PlaceError) -> Self {
         match error {
-            PlaceError::Changed => {
-                Self::definite(ProblemKind::CartChanged, "The cart's contents or total have changed: nothing was bought.")
-            }
+            PlaceError::Changed => Self::definite(
+                ProblemKind::CartChanged,
+                "The cart's contents or total have changed: nothing was bought.",
+            ),
             PlaceError::Refused(obstacle) => obstacle.into(),
             PlaceError::Invalid(problem) => problem,
             PlaceError::LostRace { order, .. } => {
@@ -335,7 +345,9 @@ impl From<PlaceError> for Problem {
                 Self { detail, ..refusal.into() }
             }
             PlaceError::AllGiven => Self::definite(ProblemKind::SoldOut, "Other people are giving all the copies."),
-            PlaceError::EmptyCart => Self::definite(ProblemKind::CartEmpty, "The cart is empty: there is nothing to buy."),
+            PlaceError::EmptyCart => {
+                Self::definite(ProblemKind::CartEmpty, "The cart is empty: there is nothing to buy.")
+            }
             PlaceError::Cart(error) => error.into(),
             PlaceError::Unsure => Self::uncertain(
                 ProblemKind::CheckoutUncertain,

@@ -49,7 +49,8 @@ impl OrderRequest {
     /// An order takes only the cards that it needs, so the request may name more.
     fn has_cards_of(&self, order: &Order, smallest_rest: Total) -> bool {
         let named = &self.choices.cards;
-        let is_named = |ending| named.iter().any(|typed| typed.parse().is_ok_and(|code: CardCode| code.ending() == ending));
+        let is_named =
+            |ending| named.iter().any(|typed| typed.parse().is_ok_and(|code: CardCode| code.ending() == ending));
         let draws = order.terms.iter().flat_map(|terms| &terms.draws);
         let taken: Vec<_> = draws
             .filter_map(|draw| match draw.kind {

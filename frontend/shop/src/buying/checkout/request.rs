@@ -83,7 +83,7 @@ pub struct Choices {
 }
 
 impl Choices {
-    pub(crate) fn with_customer(self, customer: &Customer) -> Self {
+    pub(super) fn with_customer(self, customer: &Customer) -> Self {
         Self {
             destination: Destination::from_customer(customer),
             rate: customer.delivery_rate.clone().map(String::from),

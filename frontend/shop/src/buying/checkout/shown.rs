@@ -67,7 +67,8 @@ impl Shown {
             total: take("amount").and_then(|cents| cents.parse().ok()),
             card_share: take("card_cents").and_then(|cents| cents.parse().ok()).unwrap_or_default(),
             proposed_rate: None,
-            dates: take("dates").map_or_default(|dates| dates.split(' ').take(Basket::MAX_LINES).filter_map(date).collect()),
+            dates: take("dates")
+                .map_or_default(|dates| dates.split(' ').take(Basket::MAX_LINES).filter_map(date).collect()),
             later: take("later"),
         }
     }

@@ -34,7 +34,7 @@ impl Offer {
         }
     }
 
-    pub(crate) fn terms(&self, id: CustomerId, customer: &Customer, language: Language) -> Terms {
+    pub(super) fn terms(&self, id: CustomerId, customer: &Customer, language: Language) -> Terms {
         let (settings, shipment, discount) = (&self.settings, self.delivery(), self.granted_discount());
         let awaited = self.first_awaited();
         let has_payment_link = self.channel == Channel::Phone && self.payment.is_online();

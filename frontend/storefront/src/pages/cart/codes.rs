@@ -49,7 +49,13 @@ impl CodeEntry {
 }
 
 impl CartCodes {
-    pub(super) async fn new(shop: &Shop, texts: Texts, cart: &Cart, offer: &Offer, code: Option<&EnteredCode<'_>>) -> Self {
+    pub(super) async fn new(
+        shop: &Shop,
+        texts: Texts,
+        cart: &Cart,
+        offer: &Offer,
+        code: Option<&EnteredCode<'_>>,
+    ) -> Self {
         let mut codes = Self { label: discount::field_label(shop, texts).await, ..Self::default() };
         if let Some(code) = code {
             let field = code.field(shop, texts, cart);

@@ -96,8 +96,12 @@ pub(super) fn payment_choices(
             label: payment_method::label(method, with, texts),
             hint: if !awaited.is_empty() && payment_method::is_in_advance(method) && !offer.is_prepaid(method) {
                 let words = texts.waiting();
-                if awaited.iter().all(|line| line.expectation.is_unconfirmed()) { words.when_confirmed() } else { words.when_books_are_here() }
-                    .into()
+                if awaited.iter().all(|line| line.expectation.is_unconfirmed()) {
+                    words.when_confirmed()
+                } else {
+                    words.when_books_are_here()
+                }
+                .into()
             } else {
                 payment_method::checkout_hint(method, with, settings, texts)
             },

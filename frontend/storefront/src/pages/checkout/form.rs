@@ -11,7 +11,7 @@ use serde::Deserialize;
 use settings::{ShopSettings, payment_method};
 use shop::buying::checkout::{Choices, Shown};
 use web::customer_form::CustomerForm;
-use web::draft::Draft;
+use web::draft::{Draft, Exit};
 use web::rate_choice::RateFields;
 
 /// Value of `handover` for books that are collected in the shop.
@@ -20,17 +20,6 @@ pub(super) const COLLECTION: &str = "collection";
 const DELIVERY: &str = "delivery";
 /// Value of a ticked checkbox.
 pub(super) const YES: &str = "yes";
-
-/// A way to leave the page that keeps what is typed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(super) enum Exit {
-    /// Back to the basket, the book or the gift list.
-    Change,
-    SignIn,
-    /// The script saves the draft, because the customer may leave in any other way.
-    Save,
-}
 
 /// The content of the form.
 #[derive(Clone, Default, PartialEq, Eq, Deserialize)]
@@ -135,7 +124,13 @@ impl CheckoutForm {
         let CustomerForm { name, email, delivery, .. } = &typed.customer;
         if [name, email, &delivery.street].iter().all(|text| text.trim().is_empty()) {
             let handover = if typed.is_delivery() { typed.handover } else { self.handover };
-            return Self { handover, note: typed.note, is_gift: typed.is_gift, gift_message: typed.gift_message, ..self };
+            return Self {
+                handover,
+                note: typed.note,
+                is_gift: typed.is_gift,
+                gift_message: typed.gift_message,
+                ..self
+            };
         }
         for (field, earlier) in [
             (&mut typed.customer.name, self.customer.name),

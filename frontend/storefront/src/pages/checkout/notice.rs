@@ -124,7 +124,9 @@ impl Comparison<'_> {
         points.extend(self.new_cards());
         points.extend(self.new_code());
         points.extend(
-            self.form.shown.has_other_division(self.now)
+            self.form
+                .shown
+                .has_other_division(self.now)
                 .then(|| Point::new("summary", self.texts.waiting().orders_changed())),
         );
         // The cart may look the same again by now, although it differed during the purchase. Then the total is the only point.
@@ -145,14 +147,16 @@ impl Comparison<'_> {
     /// Returns the lines that the form has not shown as waiting: those that are unconfirmed, or the others.
     fn new_waits(&self, are_unconfirmed: bool) -> Vec<Point> {
         let shown = self.form.shown.awaited();
-        let is_new = |line: &&AwaitedLine| !shown.contains(&line.item) && line.expectation.is_unconfirmed() == are_unconfirmed;
+        let is_new =
+            |line: &&AwaitedLine| !shown.contains(&line.item) && line.expectation.is_unconfirmed() == are_unconfirmed;
         let new = self.offer.awaited.iter().filter(is_new);
         new.filter_map(|line| self.about_line(line, &self.texts.wait_words(line.expectation))).collect()
     }
 
     fn new_dates(&self) -> Vec<Point> {
         let shown = self.form.shown.awaited();
-        let new = self.offer.awaited.iter().filter(|line| shown.contains(&line.item) && !self.form.shown.has_date(line));
+        let new =
+            self.offer.awaited.iter().filter(|line| shown.contains(&line.item) && !self.form.shown.has_date(line));
         new.filter_map(|line| self.about_line(line, &self.texts.wait_date(line.expectation))).collect()
     }
 
@@ -188,7 +192,10 @@ impl Comparison<'_> {
 
     /// Returns what has become of the gift cards, unless the customer has seen it.
     fn new_cards(&self) -> Vec<Point> {
-        if self.form.shown.card_share == self.now.card_share && self.card_refusals.is_empty() && !self.form.has_unchecked_card() {
+        if self.form.shown.card_share == self.now.card_share
+            && self.card_refusals.is_empty()
+            && !self.form.has_unchecked_card()
+        {
             return Vec::new();
         }
         let rest = self.summary.rest.as_ref().map(|row| self.texts.gift_cards().new_rest(&row.amount));

@@ -209,13 +209,15 @@ impl CheckoutVisit<'_> {
         let card_field = CardField::new(offer, texts, form.gift_card.trim(), shown.total.is_some());
         let code = code.map(|code| code.field(shop, texts, cart));
 
-        let obstacle = offer.check_online_payment().err().and_then(|obstacle| obstacle.describe(texts, &offer.currency));
+        let obstacle =
+            offer.check_online_payment().err().and_then(|obstacle| obstacle.describe(texts, &offer.currency));
         let provider = ProviderState {
             obstacle: obstacle.as_ref().map(|(_, text)| text.as_str()),
             is_failing: matches!(shop.orders.payments.status(), Status::Failing(_)),
             test_note: if settings.is_payment_test() { test_mode_note(shop, texts) } else { "" },
         };
-        let payment = if occasion.status().is_success() { preselected(offer, choices, provider) } else { offer.payment };
+        let payment =
+            if occasion.status().is_success() { preselected(offer, choices, provider) } else { offer.payment };
         let is_prepaid = offer.is_prepaid(payment);
 
         let comparison = Comparison {
@@ -285,7 +287,8 @@ impl CheckoutVisit<'_> {
 
     async fn words(&self, cart: &Cart, offer: &Offer, occasion: &Occasion) -> CartWords {
         let texts = visitor::texts(self.request);
-        let mut words = CartWords::new(self.shop, texts, cart, offer, occasion.shortfalls(), self.source.may_wait()).await;
+        let mut words =
+            CartWords::new(self.shop, texts, cart, offer, occasion.shortfalls(), self.source.may_wait()).await;
         // The usual sentence speaks of the cart.
         if self.source.single_line().is_some()
             && let Some(Short { text, instead: Some((left, _)) }) =

@@ -32,14 +32,22 @@ pub(super) struct Summary {
 
 impl Summary {
     /// `rates` are those of the page's address, and `discount` is the row of a code.
-    pub(super) fn new(offer: &Offer, texts: Texts, rates: Option<&RateChoice<'_>>, discount: Option<TotalsRow>) -> Self {
+    pub(super) fn new(
+        offer: &Offer,
+        texts: Texts,
+        rates: Option<&RateChoice<'_>>,
+        discount: Option<TotalsRow>,
+    ) -> Self {
         let Offer { settings, currency, quote, .. } = offer;
         if !offer.is_priced() || quote.is_empty() {
             return Self::unknown(texts, texts.checkout().total_unknown());
         }
         let Some(total) = offer.total() else {
             let needs_code = rates.is_some_and(RateChoice::needs_postal_code);
-            return Self::unknown(texts, if needs_code { texts.rates().needs_code() } else { texts.rates().none_applies() });
+            return Self::unknown(
+                texts,
+                if needs_code { texts.rates().needs_code() } else { texts.rates().none_applies() },
+            );
         };
         let goods = TotalsRow {
             label: texts.checkout().items().format(quote.iter().map(|one| u64::from(one.line.quantity.units())).sum()),
@@ -102,7 +110,12 @@ impl Summary {
     }
 
     /// Returns a sentence for each of two orders, with its books and what it costs.
-    pub(super) fn describe_orders(offer: &Offer, texts: Texts, cart: &CartWords, is_prepaid: bool) -> Option<[String; 2]> {
+    pub(super) fn describe_orders(
+        offer: &Offer,
+        texts: Texts,
+        cart: &CartWords,
+        is_prepaid: bool,
+    ) -> Option<[String; 2]> {
         let words = texts.waiting();
         let books = |order: &OfferedOrder| {
             let counted = order.lines.iter().filter_map(|QuoteLine { line, .. }| {
@@ -177,7 +190,10 @@ fn handover_rows(offer: &Offer, texts: Texts) -> Vec<TotalsRow> {
     match &offer.later {
         None => vec![row(label, &offer.first)],
         Some(later) => {
-            vec![row(texts.waiting().of_first_order(&label), &offer.first), row(texts.waiting().of_later_order(&label), later)]
+            vec![
+                row(texts.waiting().of_first_order(&label), &offer.first),
+                row(texts.waiting().of_later_order(&label), later),
+            ]
         }
     }
 }

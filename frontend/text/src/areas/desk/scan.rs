@@ -337,6 +337,7 @@ texts! {
             en "That payment method isn’t available for this order. Check the one that’s now selected.",
             de "Diese Zahlungsart ist für diese Bestellung nicht verfügbar. Prüfen Sie die jetzt ausgewählte.";
         order: en "Order", de "Bestellung";
+        resume(name): en "Continue with the details of {name}", de "Mit den Angaben von {name} fortfahren";
         change_list: en "Change the list", de "Liste ändern";
         place(total): en "Place the order: {total}", de "Bestellen: {total}";
         no_total:

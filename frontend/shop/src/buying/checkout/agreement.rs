@@ -5,9 +5,11 @@
 
 mod corrections;
 
-use super::balance::Balance;
-use super::order_mail_text::order_mail;
-use super::totals::Totals;
+use super::offer::{Facts, Offer};
+use super::request::Choices;
+use crate::orders::balance::Balance;
+use crate::orders::order_mail_text::order_mail;
+use crate::orders::totals::Totals;
 use document_text::wording::Wording;
 use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, Letterhead, signed};
@@ -17,13 +19,13 @@ use domain::customer::{Customer, CustomerId};
 use domain::event::{Event, EventKind, Mail, Return};
 use domain::online_payment::{Charge, OnlineRefund, PaymentEvent, ProviderId};
 use domain::order::Order;
-use domain::sale::{Basket, SoldLine};
+use domain::sale::SoldLine;
 use domain::tax::{Exemption, Tax, Taxes};
 use domain::{DAY_MS, Fulfilment, FulfilmentStep, ItemId, Money, OperatorName, Quantity};
 use order_rules::events::{EventRequest, returnable};
 use order_rules::online_payment::{automatic_refund, is_awaited};
 use order_rules::report::{Period, Report, TaxedAmount};
-use pricing::{Contents, QuoteLine};
+use pricing::QuoteLine;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::json;
@@ -147,20 +149,18 @@ impl Trade {
         };
         let quoted: Vec<QuoteLine> = (1..).zip(lines).map(quote_line).collect();
         let sold: Vec<SoldLine> = quoted.iter().map(|one| one.line).collect();
-        let recipient = settings
-            .recipient(customer.clone(), Contents::OtherGoods, Language::English, currency)
-            .expect("a recipient");
+        let facts = Facts { quote: quoted.clone(), ..Facts::new(settings.clone().into(), currency, 0) };
+        let offer = Offer::new(facts, &Choices::default().with_customer(&customer));
         let classes = quoted.iter().map(|one| (one.line.item, one.class.clone())).collect();
         let id = uuid::Uuid::from_u128(1);
         let order = json!({
             "id": id, "number": 26, "buyer": "", "created_ms": 0, "told": true, "lines": sold,
             "sale": {"actor": "00000000000000000000000000000001", "seq": 1},
-            "terms": recipient.terms(CustomerId(id), domain::billing::goods_cents(&sold), &Basket::single(ItemId(1), Quantity::ONE), None),
-            "sold_taxes": Taxes { classes, ..recipient.taxes.clone() },
+            "terms": offer.terms(CustomerId(id), &customer, Language::English),
+            "sold_taxes": Taxes { classes, ..offer.taxes.clone() },
         });
         let order: Order = serde_json::from_str(&order.to_string()).expect("an order");
-        let quote = settings.pricing.quote(recipient.shipment.as_ref(), &quoted, settings.today(), currency);
-        assert_eq!(quote, order.ordered_amounts(), "the button has the amount of the order");
+        assert_eq!(offer.first.amounts, order.ordered_amounts(), "the button has the amount of the order");
         Self { settings, currency, unit, customer, order, now_ms: 0, held: 0, removed_cents: 0 }
     }
 
