@@ -1,7 +1,9 @@
 // @ts-check
 // Lets the checkout follow the customer's choices: sends the form with `update`, and takes the parts that depend on the choices
 // from the page that comes back. The script computes nothing. If it fails, the shop shows a changed total before it takes the
-// order, as it does without the script. It also has the shop save each other change in the customer's draft.
+// order, as it does without the script. It also has the shop save each change in the customer's draft.
+
+export {};
 
 const UPDATE_TIMEOUT_MS = 10_000;
 /** The fields that can change the total, the fields of an address or the ways to pay. */
@@ -14,10 +16,13 @@ const news = /** @type {HTMLElement} */ (document.getElementById('news'));
 /** The latest request. The response to an earlier one would undo a choice. */
 let latest = new AbortController();
 let saving = new AbortController();
+/** Whether something was typed since the draft was saved. */
+let isUnsaved = false;
+/** Once the form is on its way, a late save would bring back the draft of an order that is placed. */
+let isSubmitted = false;
 
 async function update() {
   latest.abort();
-  saving.abort();
   const request = new AbortController();
   latest = request;
   summary.ariaBusy = 'true';
@@ -36,6 +41,8 @@ async function update() {
 
 /** Saves the draft. The request outlives the page, because a click on a link is what ends the typing in the last field. */
 function save() {
+  if (isSubmitted) return;
+  isUnsaved = false;
   saving.abort();
   saving = new AbortController();
   const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
@@ -86,9 +93,13 @@ function announce(text, style) {
 }
 
 form.addEventListener('change', ({ target }) => {
-  if (/** @type {Element} */ (target).matches(CHOICES)) update();
-  else save();
+  save();
+  // The response to an update has the draft as it was when the request left.
+  if (/** @type {Element} */ (target).matches(CHOICES)) update().then(save);
 });
+
+form.addEventListener('input', () => (isUnsaved = true));
+addEventListener('pagehide', () => isUnsaved && save());
 
 // Enter presses a form's first button, which orders.
 form.addEventListener('keydown', (event) => {
@@ -98,7 +109,7 @@ form.addEventListener('keydown', (event) => {
 });
 
 form.addEventListener('submit', () => {
-  // A late response would bring back the draft of an order that is placed.
+  isSubmitted = true;
   saving.abort();
   latest.abort();
   // A page with an error is the response to a form. Back from the payment page must load the checkout, not send that form again.
@@ -107,6 +118,7 @@ form.addEventListener('submit', () => {
 
 // The customer may have chosen before this script ran, and browsers restore choices after Back.
 addEventListener('pageshow', () => {
+  isSubmitted = false;
   if (summary.ariaBusy || form.querySelector(':is([checked], [selected]):not(:checked)')) update();
 });
 

@@ -39,11 +39,6 @@ pub struct Pricing {
 }
 
 impl Pricing {
-    /// Returns the amounts of an order that is placed on this day. `shipment` is `None` for a collection.
-    pub fn quote(&self, shipment: Option<&Shipment>, lines: &[QuoteLine], day: Date, currency: &str) -> Amounts {
-        amounts(self.taxes(shipment.map(|shipment| &shipment.destination), day, currency), shipment, lines)
-    }
-
     /// Returns how goods are taxed on a day, without their classes. `destination` is `None` for a collection.
     pub fn taxes(&self, destination: Option<&Destination>, day: Date, currency: &str) -> Taxes {
         let home = self.home.as_ref();

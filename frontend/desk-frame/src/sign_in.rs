@@ -20,6 +20,7 @@ use shop::people::accounts::{is_common_password, staff};
 use shop::people::staff_sessions::{DeskSignInError, Gate, OperatorSession};
 use text::Texts;
 use uuid::Uuid;
+use web::draft::DraftCookie;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
 
@@ -171,7 +172,8 @@ pub(crate) async fn sign_in(shop: Data<Shop>, request: HttpRequest, Form(form): 
 pub(crate) async fn sign_out(SellerForm(desk, _): SellerForm) -> PageResult {
     desk.shop.people.staff.sign_outs.end(&desk.session).await;
     tracing::info!(operator = desk.session.name(), "signed out of the desk");
-    Ok(visitor::with_cookie(see_other(SIGN_IN), &Gate::ended(visitor::is_https(&desk.request))))
+    let response = visitor::with_cookie(see_other(SIGN_IN), &DraftCookie::PHONE_ORDER.removal());
+    Ok(visitor::with_cookie(response, &Gate::ended(visitor::is_https(&desk.request))))
 }
 
 /// Parses the new password of the account with this name.

@@ -17,8 +17,7 @@ use crate::system::restore_notice::RestoreNotice;
 use domain::balance::{Balance, BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::draw::MAX_CARDS;
 use domain::gift_card::{CardCode, CodeEnding};
-use domain::{Problem, ProblemKind};
-use serve::clock;
+use domain::{Problem, ProblemKind, Total};
 use session::rate_limiter::{Address, RateLimited};
 use settings::{Setting, SettingsStore};
 use std::collections::BTreeMap;
@@ -60,6 +59,17 @@ pub struct FoundCard {
     pub balance: Balance,
     /// Whether cards can be spent now.
     pub is_available: bool,
+}
+
+impl FoundCard {
+    /// Returns what the card can pay for an order. It pays at once, but nothing may be charged for a copy that may be sold already.
+    pub fn spendable(self, has_unconfirmed_lines: bool, now_ms: u64) -> Result<Total, CardError> {
+        match self.balance.spendable_cents(now_ms)? {
+            0 => Err(BalanceRefusal::Short(0).into()),
+            _ if !self.is_available || has_unconfirmed_lines => Err(CardError::Unavailable),
+            cents => Ok(Total::from_cents(cents)),
+        }
+    }
 }
 
 pub struct GiftCards {

@@ -162,38 +162,18 @@ impl Shop {
         });
         let purchasing = Purchasing::new(on_order.clone(), Arc::clone(&reader), sourcing.clone(), inventory.clone());
         let pages = Arc::new(PageStore::new(store, Arc::clone(catalogs), Arc::clone(&settings), secret));
-        let purchases = Arc::new(Purchases::new(&order_service, secrets));
-        let carts = Arc::new(Carts::new(browse.clone(), objects, Arc::clone(&purchases), sourcing.clone()));
-        let codes = Arc::new(Codes::new(store, &settings, &currency, &gift_cards, &pages));
-        let checkout = Checkout::new(&purchases, &carts, &codes, &order_service, sourcing.clone());
-        let counter = Counter {
-            on_order: on_order.clone(),
-            purchases: Arc::clone(&purchases),
-            orders: Arc::clone(&order_service),
-            inventory: inventory.clone(),
-            catalogs: Arc::clone(catalogs),
-        };
-        let contexts = Contexts::new(secrets.signing.expose());
+        let buying = buying_services(store, clients, secrets, &order_service, &sourcing, &pages, on_order.clone());
         let census = Census::new(caller.clone(), config.env_cfg);
         let sign_outs =
             SignOuts::open(config.name.clone(), config.frontends, own_file("sign-outs.json"), caller, census.clone());
         let members = if secrets.encrypt { config.members } else { Vec::new() };
         let health = ReplicaHealth::new(config.name.clone(), members, clients.clone());
-        let till = Till::new(counter.clone(), store);
+        let till = Till::new(buying.counter.clone(), store);
         Self {
             square: Arc::new(SquareLink::new(till.clone(), config.square_api_url.as_ref(), &config.name)),
             till,
             upload_answers: UploadAnswers::new(store),
-            buying: BuyingServices {
-                purchases,
-                checkout,
-                carts,
-                codes,
-                counter,
-                lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
-                marks: Marks::new(store, secret),
-                contexts,
-            },
+            buying,
             order_reader: reader,
             webhook_cursor: WebhookCursor::new(store),
             orders: order_service,
@@ -232,6 +212,37 @@ impl Shop {
         task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.stock.on_order.clone()));
         task::spawn(self.books.sourcing.clone().keep_lists_current(Arc::clone(&self.buying.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());
+    }
+}
+
+fn buying_services(
+    store: &Store,
+    Clients { catalogs, objects, .. }: &Clients,
+    secrets: &Secrets,
+    orders: &Arc<OrderService>,
+    sourcing: &Sourcing,
+    pages: &Arc<PageStore>,
+    on_order: OnOrder,
+) -> BuyingServices {
+    let purchases = Arc::new(Purchases::new(orders, secrets));
+    let carts = Arc::new(Carts::new(orders.browse.clone(), objects, Arc::clone(&purchases), sourcing.clone()));
+    let codes = Arc::new(Codes::new(store, &orders.settings, &orders.currency, &orders.gift_cards, pages));
+    let contexts = Contexts::new(secrets.signing.expose());
+    BuyingServices {
+        checkout: Checkout::new(&purchases, &carts, &codes, orders, sourcing.clone()),
+        counter: Counter {
+            on_order,
+            purchases: Arc::clone(&purchases),
+            orders: Arc::clone(orders),
+            inventory: orders.inventory.clone(),
+            catalogs: Arc::clone(catalogs),
+        },
+        purchases,
+        carts,
+        codes,
+        lists: Lists::new(objects.clone(), contexts, Links::new(secrets.names.expose())),
+        marks: Marks::new(store, secrets.names.expose()),
+        contexts,
     }
 }
 

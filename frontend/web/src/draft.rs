@@ -28,7 +28,7 @@ pub struct Draft {
     pub placed: Option<PlacedDraft>,
 }
 
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlacedDraft {
     /// The last part of the order's address.
     pub link: String,

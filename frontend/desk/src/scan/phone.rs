@@ -197,8 +197,9 @@ impl<'a> PhoneOrder<'a> {
         let choices = self.choices();
         let is_discounted = choices.discount.is_some();
         if is_discounted && !self.desk.is_administrator() {
-            let check = staff_discount::check_for_seller(&self.offer().await.quote, self.desk.texts);
-            check.map_err(|error| invalid(vec![error]))?;
+            let offer = self.offer().await;
+            self.total(&offer).map_err(|reason| invalid(vec![Error::in_field("", reason)]))?;
+            staff_discount::check_for_seller(&offer.quote, self.desk.texts).map_err(|error| invalid(vec![error]))?;
         }
         let request = OrderRequest {
             source: Source::Books(basket),

@@ -132,7 +132,7 @@ impl Gift {
     pub async fn mark(&self, purchases: &Purchases, marks: &Marks, giver: &Buyer) -> Result<(), GiftError> {
         let marked = marks.take(self, giver).await?.ok_or(GiftError::AllGiven)?;
         let error = match self.given(purchases, &marked).await {
-            Ok(given) if given <= self.requested => return Ok(()),
+            Ok(copies) if copies <= self.requested => return Ok(()),
             Ok(_) => GiftError::AllGiven,
             Err(error) => error.into(),
         };

@@ -25,7 +25,7 @@ use domain::event::EventKind;
 use domain::follow_up::ShopMail;
 use domain::order::{Order, Purchase, Receipt};
 use domain::sale::{Basket, Refused};
-use domain::{Buyer, IdempotencyKey, OperatorName, OrderId, OrderNumber};
+use domain::{Buyer, IdempotencyKey, OperatorName, OrderId, OrderNumber, Problem, shortfall};
 use order_rules::events::EventRequest;
 use serve::clock;
 use serve::request_id::{self, RequestId};
@@ -137,7 +137,9 @@ impl Purchases {
         match self.orders.order(order).await {
             Ok(receipt) => Ok(Some(receipt)),
             Err(OrderLookupError::Unknown) => Ok(None),
-            Err(error @ OrderLookupError::Unreachable) => Err(PurchaseError::Unreachable(error.to_string())),
+            Err(error @ OrderLookupError::Unreachable) => {
+                Err(self.doubt(order).unwrap_or_else(|| PurchaseError::Unreachable(error.to_string())))
+            }
         }
     }
 
@@ -161,6 +163,14 @@ impl Purchases {
         if let Err(error) = self.orders.record_event(number, request).await {
             tracing::warn!(%number, %error, "the shop may not be emailed about a new order");
         }
+    }
+}
+
+/// Describes why a basket was not bought. One problem lists all books that are short, however many lines the basket has.
+pub fn basket_problem(error: &PurchaseError) -> Problem {
+    match error {
+        PurchaseError::Refused(Refused::Short { lines }) => shortfall::not_enough(lines),
+        error => error.into(),
     }
 }
 

@@ -412,7 +412,8 @@ async fn render_page(
         merged,
     };
     let mut response = discount::remember(request, code.as_ref(), private_page(status, &page));
-    let next_draft = Draft { cards: offer.cards.usable_codes(), placed: None, ..draft.clone() };
+    let next_draft =
+        Draft { cards: [offer.cards.usable_codes(), offer.cards.held_codes()].concat(), placed: None, ..draft.clone() };
     if next_draft != draft {
         response = visitor::with_cookie(response, &draft::cookie(shop, request, session, next_draft));
     }

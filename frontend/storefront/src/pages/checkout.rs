@@ -60,7 +60,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> PageResult {
     let form = form.unwrap_or_else(|_| CheckoutForm::from_customer(None, &shop.settings.current()));
     let mut form = if draft.subject == source.draft_subject() { form.with_draft(&draft) } else { form };
     form.code = draft::code(&request, &draft);
-    form.gift_cards = draft.cards.join(" ");
+    form.held_cards = draft.cards.join(" ");
     if matches!(source, Source::Gift(_)) && draft.subject != source.draft_subject() {
         form.is_gift = form::YES.into();
     }
@@ -118,7 +118,7 @@ pub(super) async fn submit(
     match (visit.form.change()?, visit.form.exit) {
         (Some((item, quantity)), _) => visit.change_line(item, quantity).await,
         (None, Some(Exit::SignIn)) => Ok(visit.leave(&visit.source.sign_in_href())),
-        (None, Some(Exit::Change | Exit::Save)) => Ok(visit.leave(&visit.source.origin())),
+        (None, Some(_)) => Ok(visit.leave(&visit.source.origin())),
         (None, None) if visit.form.is_update() => visit.show(Occasion::Update).await,
         (None, None) => Box::pin(visit.order(key)).await,
     }

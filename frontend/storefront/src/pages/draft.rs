@@ -6,10 +6,11 @@ use super::discount;
 use actix_web::HttpRequest;
 use actix_web::cookie::Cookie;
 use domain::event::EventKind;
+use order_rules::online_payment::is_awaited;
 use session::Session;
 use shop::Shop;
 use shop::orders::progress::online::is_abandoned;
-use web::draft::{Draft, DraftCookie};
+use web::draft::{Draft, DraftCookie, PlacedDraft};
 
 /// Returns the visitor's draft. A member keeps the one that they began as a guest.
 pub(super) async fn load(shop: &Shop, request: &HttpRequest, session: &Session) -> Draft {
@@ -17,6 +18,10 @@ pub(super) async fn load(shop: &Shop, request: &HttpRequest, session: &Session) 
     let Some(placed) = &draft.placed else { return draft };
     match shop.order_reader.by_link(&placed.link, Some(session)).await {
         Ok(receipt) if is_abandoned(&receipt.order) && !receipt.order.has_event(&EventKind::Erased) => draft,
+        // Nothing of it is needed any more. It differs from an empty draft, so the basket removes its cookie.
+        Ok(receipt) if !is_awaited(&receipt.order) => {
+            Draft { placed: Some(PlacedDraft::default()), ..Draft::default() }
+        }
         Ok(_) | Err(_) => Draft::default(),
     }
 }

@@ -92,9 +92,10 @@ async fn restore_entries(
     if let Some(DiscountName::Code(name)) = order.discount().map(|discount| &discount.name) {
         response = discount::with_cookie(request, name.as_str(), response);
     }
-    if draft.fields.is_empty() {
-        let customer = shop.orders.customer_for_next_order(order).await;
-        let restored = CheckoutForm::from_customer(customer.as_ref(), &shop.settings.current()).to_draft(String::new());
+    if draft.fields.is_empty()
+        && let Some(customer) = shop.orders.customer_for_next_order(order).await
+    {
+        let restored = CheckoutForm::from_same_order(&customer, &shop.settings.current()).to_draft(String::new());
         let cookie = draft::cookie(shop, request, session, Draft { cards: draft.cards, ..restored });
         response = visitor::with_cookie(response, &cookie);
     }

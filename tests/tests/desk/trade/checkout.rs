@@ -26,7 +26,6 @@ pub(crate) async fn submit(customer: &Customer, page: &Answer, fields: &[&[(&str
     let names = ["token", "key", "lines", "total", "amount"];
     let hidden = names.map(|name| (name, hidden(&page.text, name).unwrap_or_else(|| panic!("no {name}: {page}"))));
     let shown = [
-        "awaited",
         "dates",
         "later",
         "checked_code",

@@ -33,7 +33,7 @@ impl Guest {
     }
 
     async fn sends(&self, page: &Answer, own: &[(&str, &str)]) -> Answer {
-        let names = ["token", "key", "lines", "total", "amount", "awaited", "dates", "later"];
+        let names = ["token", "key", "lines", "total", "amount", "dates", "later"];
         let shown: Vec<_> = names.into_iter().filter_map(|name| Some((name, hidden(&page.text, name)?))).collect();
         let typed = BY_POST.into_iter().filter(|(name, _)| *name != "payment");
         let typed = typed.chain([("name", "Ann Lee"), ("email", EMAIL), ("payment", "in-advance")]);

@@ -17,16 +17,17 @@ use wire::cart::Key;
 /// The one who decides whether a cart's books are ordered, and orders them.
 pub(crate) trait CartBuyer {
     /// Whether to order this basket, which the cart has now.
-    async fn accepts(&mut self, basket: &Basket, seen: &Seen) -> bool;
+    async fn accepts(&mut self, order: OrderId, basket: &Basket, seen: &Seen) -> bool;
 
-    /// Orders the accepted basket under this id, or the part of it that an interrupted attempt had.
+    /// Orders the accepted basket under this id, or the part of it that an interrupted attempt had. `None` if that part can't
+    /// be ordered by itself.
     async fn buy(
         &mut self,
         order: OrderId,
         basket: Basket,
         is_first_attempt: bool,
         seen: &mut Seen,
-    ) -> Result<Receipt, PurchaseError>;
+    ) -> Option<Result<Receipt, PurchaseError>>;
 }
 
 /// Why the cart was not written.
@@ -80,7 +81,7 @@ impl Carts {
                     next
                 }
                 CheckoutStep::Compare(basket) => {
-                    let is_accepted = buyer.accepts(&basket, seen).await;
+                    let is_accepted = buyer.accepts(purchase.order(), &basket, seen).await;
                     purchase.compared(basket, is_accepted)
                 }
                 CheckoutStep::LoadOrder(order) => {
@@ -90,7 +91,10 @@ impl Carts {
                     })
                 }
                 CheckoutStep::Buy(order, basket) => {
-                    purchase.handle_purchase_result(buyer.buy(order, basket, purchase.is_first_attempt(), seen).await)
+                    match buyer.buy(order, basket, purchase.is_first_attempt(), seen).await {
+                        Some(outcome) => purchase.handle_purchase_result(outcome),
+                        None => purchase.give_up_attempt(),
+                    }
                 }
                 CheckoutStep::Settle(slot, receipt) => {
                     match written.take() {

@@ -146,7 +146,9 @@ impl CartCheckout {
         match (self.state.clone(), found) {
             (State::Showing, Ok(Some(receipt))) => CheckoutStep::Done(Ok(Box::new(receipt))),
             (_, Ok(Some(receipt))) => self.settle(receipt),
-            (State::Comparing { .. }, Ok(None)) => stop(CartStop::NotAccepted),
+            (State::Comparing { .. }, Ok(None)) | (State::Comparing { begun: false }, Err(_)) => {
+                stop(CartStop::NotAccepted)
+            }
             (State::Resolving { attempt, covered: true }, Ok(None)) => {
                 self.state = State::Buying { attempt: attempt.name, new: false, is_current: false };
                 CheckoutStep::Buy(self.next.order, attempt.basket)
@@ -162,9 +164,21 @@ impl CartCheckout {
             self.accepted = Some(basket);
             return self.again();
         }
-        // Another checkout may have bought what the customer saw.
-        let begun = matches!(self.state, State::Comparing { begun: true });
-        if begun { CheckoutStep::LoadOrder(self.next.order) } else { stop(CartStop::NotAccepted) }
+        // Another checkout may have bought the cart meanwhile, and may be the very reason, as when it has emptied a gift card.
+        CheckoutStep::LoadOrder(self.next.order)
+    }
+
+    /// The id of the order that this checkout asks for.
+    pub(super) const fn order(&self) -> OrderId {
+        self.next.order
+    }
+
+    /// Deletes an earlier attempt that the buyer will not finish, as if its books had been removed from the cart.
+    pub(super) fn give_up_attempt(&mut self) -> CheckoutStep {
+        match self.state.clone() {
+            State::Buying { attempt, is_current: false, .. } => self.forget(attempt, None),
+            _ => stop(CartStop::Unsure),
+        }
     }
 
     /// Whether the current [`CheckoutStep::Buy`] is the first for its basket, as far as the cart shows.

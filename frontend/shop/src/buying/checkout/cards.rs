@@ -2,7 +2,6 @@
 
 use crate::gift_cards::{CardError, FoundCard};
 use domain::Total;
-use domain::balance::BalanceRefusal;
 use domain::draw::{Draw, DrawKey, DrawKind, MAX_CARDS};
 use domain::gift_card::CardCode;
 
@@ -21,21 +20,17 @@ pub struct GiftCardPayment {
 }
 
 impl GiftCardPayment {
-    /// `may_charge` is false for an order of which nothing may be paid yet.
     pub(super) fn new(
         cards: Vec<(String, Result<FoundCard, CardError>)>,
-        may_charge: bool,
+        has_unconfirmed_lines: bool,
         smallest_rest: Total,
         now_ms: u64,
     ) -> Self {
         let mut payment = Self { entered: Vec::new(), smallest_rest };
         for (typed, card) in cards {
-            let result = card.and_then(|card| match card.balance.spendable_cents(now_ms)? {
-                0 => Err(BalanceRefusal::Short(0).into()),
-                _ if !card.is_available || !may_charge => Err(CardError::Unavailable),
-                _ if payment.usable().count() == MAX_CARDS => Err(CardError::TooMany),
-                cents => Ok((card, Total::from_cents(cents))),
-            });
+            let result = card.and_then(|card| Ok((card, card.spendable(has_unconfirmed_lines, now_ms)?)));
+            let is_full = payment.usable().count() == MAX_CARDS;
+            let result = result.and_then(|card| if is_full { Err(CardError::TooMany) } else { Ok(card) });
             payment.entered.push(EnteredCard { typed, result });
         }
         payment
@@ -46,10 +41,19 @@ impl GiftCardPayment {
         self.entered.iter().filter_map(|card| card.result.ok())
     }
 
-    /// The codes of the cards that can pay, as the shop writes them.
+    /// The codes of the cards that can pay.
     pub fn usable_codes(&self) -> Vec<String> {
-        let usable = self.entered.iter().filter(|card| card.result.is_ok());
-        usable.filter_map(|card| Some(card.typed.parse::<CardCode>().ok()?.reveal())).collect()
+        self.codes(|card| card.result.is_ok())
+    }
+
+    /// The codes of the cards that can't pay at the moment, but may later.
+    pub fn held_codes(&self) -> Vec<String> {
+        self.codes(|card| matches!(card.result, Err(CardError::Unavailable | CardError::TooManyGuesses(_))))
+    }
+
+    fn codes(&self, is_meant: fn(&&EnteredCard) -> bool) -> Vec<String> {
+        let cards = self.entered.iter().filter(is_meant).take(MAX_CARDS);
+        cards.filter_map(|card| Some(card.typed.parse::<CardCode>().ok()?.reveal())).collect()
     }
 
     pub fn available(&self) -> Total {

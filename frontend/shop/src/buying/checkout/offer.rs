@@ -214,11 +214,12 @@ impl Offer {
     pub(super) fn new(mut facts: Facts, choices: &Choices) -> Self {
         let free_delivery_from = facts.apply_discount(choices);
         let mut shipment = facts.shipment(choices);
+        let mut usual_tariff = None;
         // A cancellation applies the tariff again, so the tariff has to change, and not only the price.
-        let usual_tariff = shipment.iter_mut().flatten().zip(free_delivery_from).next().map(|(shipment, minimum)| {
+        if let (Ok(Some(shipment)), Some(minimum)) = (&mut shipment, free_delivery_from) {
             let free = shipment.tariff.free_for(minimum);
-            std::mem::replace(&mut shipment.tariff, free)
-        });
+            usual_tariff = Some(std::mem::replace(&mut shipment.tariff, free));
+        }
 
         let awaited = facts.awaited_lines(choices);
         let later_lines = match choices.channel {
@@ -237,13 +238,12 @@ impl Offer {
         let contents = facts.contents();
         let Facts { settings, currency, quote, missing_books, discount, outage, cards, now_ms, .. } = facts;
         let smallest_rest = settings.stripe_key().map_or(0, |_| smallest_payment(&currency));
-        // A card pays at once, but nothing may be charged for a copy that may be sold already.
-        let may_charge = awaited.iter().all(|line| !line.expectation.is_unconfirmed());
+        let has_unconfirmed_lines = awaited.iter().any(|line| line.expectation.is_unconfirmed());
         Self {
             channel: choices.channel,
             first: order(first),
             later: (!later.is_empty()).then(|| order(later)),
-            cards: GiftCardPayment::new(cards, may_charge, Total::from_cents(smallest_rest), now_ms),
+            cards: GiftCardPayment::new(cards, has_unconfirmed_lines, Total::from_cents(smallest_rest), now_ms),
             payment: choices
                 .payment
                 .filter(|chosen| methods.contains(chosen))

@@ -9,14 +9,14 @@ use super::request::{Choices, OrderRequest, Source};
 use super::rules::Obstacle;
 use crate::buying::cart::{CartBuyer, CartError, CartStop};
 use crate::buying::gifts::{Gift, GiftOrder, Marked};
-use crate::buying::purchases::{PurchaseError, other_order};
+use crate::buying::purchases::{PurchaseError, basket_problem, other_order};
 use crate::common::currency::smallest_payment;
 use derive_more::From;
 use domain::customer::Customer;
 use domain::event::EventKind;
 use domain::order::{Order, Purchase, Receipt};
-use domain::sale::{Basket, Refused};
-use domain::{Fulfilment, IdempotencyKey, Money, OrderId, Problem, ProblemKind, Quantity, Total, gift_card, shortfall};
+use domain::sale::Basket;
+use domain::{Fulfilment, IdempotencyKey, Money, OrderId, Problem, ProblemKind, Quantity, Total, gift_card};
 use futures::future::join_all;
 use order_rules::balances::checkout_refusal;
 use session::{Seen, Session};
@@ -123,7 +123,9 @@ impl Checkout {
         seen: &Seen,
     ) -> Result<(Offer, Choices), PlaceError> {
         self.orders.settings.loaded().await.map_err(CartError::from)?;
-        let choices = request.choices.clone().with_customer(customer);
+        let mut choices = request.choices.clone().with_customer(customer);
+        // A gift is for a certain day.
+        choices.may_wait.retain(|_| !matches!(request.source, Source::Gift(..)));
         let facts = match request.source {
             Source::GiftCard(amount) => self.read_facts(&[], &choices, seen).await.with_gift_card(amount),
             Source::Cart | Source::Books(_) | Source::Gift(..) => self.read_facts(basket.lines(), &choices, seen).await,
@@ -178,10 +180,17 @@ impl Checkout {
             (Ok(None) | Err(_), Ok(offer)) => {
                 Ok(self.sell(order, basket.clone(), offer.as_ref(), request, seen).await?)
             }
-            // The page keeps its key, so the next request finds an order that is still on its way.
-            (Ok(None), Err(PlaceError::Changed)) => Err(PlaceError::Changed),
-            (Ok(None), Err(error)) => Err(self.purchases.doubt(order).map_or_else(|| error.clone(), PlaceError::from)),
-            (Err(error), Err(_)) => Err(self.purchases.doubt(order).unwrap_or(error).into()),
+            (Ok(None), Err(error)) => Err(self.unless_in_doubt(order, error.clone())),
+            (Err(error), Err(_)) => Err(error.into()),
+        }
+    }
+
+    /// A refusal is not final while an earlier request for the order may still succeed.
+    fn unless_in_doubt(&self, order: OrderId, error: PlaceError) -> PlaceError {
+        match error {
+            // The page that shows the new offer asks for the same order again.
+            PlaceError::Changed => error,
+            _ => self.purchases.doubt(order).map_or(error, PlaceError::from),
         }
     }
 
@@ -233,7 +242,7 @@ impl Checkout {
     }
 
     async fn order_cart(&self, request: &OrderRequest, session: &mut Session) -> Result<Placed, PlaceError> {
-        let mut order = CartOrder { checkout: self, request, decision: None, customer: None };
+        let mut order = CartSale { checkout: self, request, decision: None, customer: None };
         match self.carts.checkout(session, &request.key, &mut order).await {
             Ok(receipt) => Ok(Placed { receipt, customer: order.customer }),
             Err(CartStop::NotAccepted) => {
@@ -274,7 +283,7 @@ impl Checkout {
 }
 
 /// The checkout's part in the purchase of a cart. The cart knows the id of its order, and whether a request has tried it before.
-struct CartOrder<'a> {
+struct CartSale<'a> {
     checkout: &'a Checkout,
     request: &'a OrderRequest,
     /// The cart's basket, and the decision about it.
@@ -282,9 +291,10 @@ struct CartOrder<'a> {
     customer: Option<Customer>,
 }
 
-impl CartBuyer for CartOrder<'_> {
-    async fn accepts(&mut self, basket: &Basket, seen: &Seen) -> bool {
+impl CartBuyer for CartSale<'_> {
+    async fn accepts(&mut self, order: OrderId, basket: &Basket, seen: &Seen) -> bool {
         let decision = self.checkout.decide(self.request, basket, seen).await;
+        let decision = decision.map_err(|error| self.checkout.unless_in_doubt(order, error));
         self.decision.insert((basket.clone(), decision)).1.is_ok()
     }
 
@@ -294,26 +304,26 @@ impl CartBuyer for CartOrder<'_> {
         basket: Basket,
         is_first_attempt: bool,
         seen: &mut Seen,
-    ) -> Result<Receipt, PurchaseError> {
+    ) -> Option<Result<Receipt, PurchaseError>> {
         let Self { checkout, request, .. } = *self;
         if !is_first_attempt && let Ok(Some(receipt)) = checkout.purchases.find(order).await {
-            return Ok(checkout.purchases.finish(receipt, seen).await);
+            return Some(Ok(checkout.purchases.finish(receipt, seen).await));
         }
-        let earlier_offer;
+        let partial_offer;
         let offer = match (&self.decision, &request.customer) {
             (_, None) => None,
             (Some((accepted, Ok(offer))), _) if *accepted == basket => offer.as_ref(),
-            // An interrupted attempt had a part of today's cart, and has met the rules then.
+            // An interrupted attempt had a part of today's cart. That part must meet the rules, and keep the code and the cards.
             (_, Some(customer)) => {
-                let offer = checkout.offer_for(request, customer, &basket, seen).await.ok();
-                earlier_offer = offer.map(|(offer, _)| offer).filter(|offer| offer.total().is_some());
-                let unknown = || checkout.purchases.doubt(order).unwrap_or_else(|| checkout.purchases.unknown_price());
-                Some(earlier_offer.as_ref().ok_or_else(unknown)?)
+                let (offer, choices) = checkout.offer_for(request, customer, &basket, seen).await.ok()?;
+                offer.check(&choices, customer).ok().filter(|()| offer.is_priced())?;
+                partial_offer = offer;
+                Some(&partial_offer)
             }
         };
-        let placed = checkout.sell(order, basket, offer, request, seen).await?;
-        self.customer = placed.customer;
-        Ok(placed.receipt)
+        let placed = checkout.sell(order, basket, offer, request, seen).await;
+        self.customer = placed.as_ref().ok().and_then(|placed| placed.customer.clone());
+        Some(placed.map(|placed| placed.receipt))
     }
 }
 
@@ -353,9 +363,7 @@ impl From<PlaceError> for Problem {
                 ProblemKind::CheckoutUncertain,
                 "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
             ),
-            // One problem lists all books that are short, however many lines the basket has.
-            PlaceError::Purchase(PurchaseError::Refused(Refused::Short { lines })) => shortfall::not_enough(&lines),
-            PlaceError::Purchase(error) => (&error).into(),
+            PlaceError::Purchase(error) => basket_problem(&error),
         }
     }
 }

@@ -30,8 +30,8 @@ pub struct Shown {
 impl Shown {
     pub fn from_offer(offer: &Offer) -> Self {
         Self {
-            lines: Some(fingerprint(&offer.quote)).filter(|_| offer.is_priced()),
-            goods: Some(offer.goods() + offer.saving()).filter(|_| offer.is_priced()),
+            lines: offer.is_priced().then(|| fingerprint(&offer.quote)),
+            goods: offer.is_priced().then(|| offer.goods() + offer.saving()),
             total: offer.total(),
             card_share: offer.card_share(),
             proposed_rate: offer.delivery().map(|shipment| shipment.rate.name.clone()),

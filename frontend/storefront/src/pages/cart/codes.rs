@@ -64,15 +64,15 @@ impl CartCodes {
             codes.answers.push(CodeAnswer { text: field.answer, is_refusal: field.is_refused, removal });
         }
         let words = texts.gift_cards();
-        for entered in &offer.cards.entered {
-            codes.answers.push(match entered.result {
-                Ok((card, available)) => {
-                    let balance = words.applied(card.ending, texts.money(available.cents(), &offer.currency));
-                    let removal = Some((format!("remove_card={}", card.ending), words.remove_card()));
+        for entry in &offer.cards.entered {
+            codes.answers.push(match entry.result {
+                Ok((found, available)) => {
+                    let balance = words.applied(found.ending, texts.money(available.cents(), &offer.currency));
+                    let removal = Some((format!("remove_card={}", found.ending), words.remove_card()));
                     CodeAnswer { text: format!("{balance} {}", words.at_checkout()), is_refusal: false, removal }
                 }
                 Err(error) => {
-                    codes.typed.clone_from(&entered.typed);
+                    codes.typed.clone_from(&entry.typed);
                     CodeAnswer { text: explain(texts, error), is_refusal: true, removal: None }
                 }
             });

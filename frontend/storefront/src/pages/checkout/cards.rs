@@ -13,6 +13,8 @@ pub(super) struct CardField {
     pub(super) typed: String,
     /// The codes of the usable cards.
     pub(super) applied: String,
+    /// The codes of those that may be usable later.
+    pub(super) held: String,
     pub(super) cards: Vec<AppliedCard>,
     pub(super) notes: Vec<String>,
     pub(super) refusals: Vec<String>,
@@ -50,6 +52,7 @@ impl CardField {
         Self {
             typed: if refused().any(|(text, _)| text == typed) { typed.into() } else { String::new() },
             applied: payment.usable_codes().join(" "),
+            held: payment.held_codes().join(" "),
             cards: cards.collect(),
             notes: notes.into_iter().flatten().collect(),
             refusals: refusals.collect(),

@@ -49,6 +49,8 @@ pub(in crate::pages) struct CheckoutForm {
     pub(super) refused_card: String,
     /// The codes of the gift cards that the page has shown as applied.
     pub(super) gift_cards: String,
+    /// The codes of those that could not pay at that moment, or have yet to be checked.
+    pub(super) held_cards: String,
     /// The id of a card, from the button beside it.
     pub(super) remove_card: String,
     #[serde(skip)]
@@ -89,7 +91,7 @@ impl CheckoutForm {
     }
 
     /// Prefills the form with a customer's earlier details, except those that applied to that order only.
-    pub(in crate::pages) fn from_customer(customer: Option<&Customer>, settings: &ShopSettings) -> Self {
+    pub(super) fn from_customer(customer: Option<&Customer>, settings: &ShopSettings) -> Self {
         let Some(customer) = customer else { return Self { handover: COLLECTION.into(), ..Self::default() } };
         let can_deliver = customer.address.as_ref().is_some_and(|address| settings.delivery().reach(address.country));
         // A gift goes to the recipient's address, which must not fill in the buyer's next checkout.
@@ -117,37 +119,59 @@ impl CheckoutForm {
         [&self.customer.company, &self.customer.vat_number].iter().any(|text| !text.trim().is_empty())
     }
 
-    /// Returns this prefilled form with what the customer has entered since. A guest who signs in before typing anything, to get the
-    /// details of their last order, keeps those.
-    pub(super) fn with_draft(self, draft: &Draft) -> Self {
-        let Ok(mut typed) = Self::from_fields(draft.fields.clone()) else { return self };
-        let CustomerForm { name, email, delivery, .. } = &typed.customer;
-        if [name, email, &delivery.street].iter().all(|text| text.trim().is_empty()) {
-            let handover = if typed.is_delivery() { typed.handover } else { self.handover };
-            return Self {
-                handover,
-                note: typed.note,
-                is_gift: typed.is_gift,
-                gift_message: typed.gift_message,
-                ..self
-            };
+    /// Returns the form of an order that is to be placed again.
+    pub(in crate::pages) fn from_same_order(customer: &Customer, settings: &ShopSettings) -> Self {
+        let mut form = Self::from_customer(Some(customer), settings);
+        form.customer =
+            CustomerForm { has_billing: form.customer.has_billing, ..CustomerForm::from_customer(customer) };
+        form.note = customer.note.clone().map_or_default(String::from);
+        form.gift_message = customer.gift_message.clone().map_or_default(String::from);
+        if customer.gift_message.is_some() || customer.delivery_name.is_some() {
+            form.is_gift = YES.into();
         }
-        for (field, earlier) in [
-            (&mut typed.customer.name, self.customer.name),
-            (&mut typed.customer.email, self.customer.email),
-            (&mut typed.payment, self.payment),
-        ] {
-            if field.trim().is_empty() {
+        form
+    }
+
+    /// Returns this prefilled form with what the customer has entered since. A guest who signs in to get the details of their last
+    /// order gets those that they have not typed yet.
+    pub(super) fn with_draft(self, draft: &Draft) -> Self {
+        let Some(mut form) = Self::from_fields(draft.fields.clone()).ok().filter(|_| !draft.fields.is_empty()) else {
+            return self;
+        };
+        let is_blank = |text: &str| text.trim().is_empty();
+        let (typed, earlier) = (&mut form.customer, self.customer);
+        if self.is_from_earlier_order
+            && [&typed.name, &typed.email, &typed.delivery.street].iter().all(|text| is_blank(text))
+        {
+            *typed = earlier.clone();
+            form.payment.clear();
+            form.is_from_earlier_order = true;
+            form.handover.clone_from(&self.handover);
+        }
+        if is_blank(&typed.delivery.street) && !is_blank(&earlier.delivery.street) {
+            typed.delivery = earlier.delivery;
+            form.handover = self.handover;
+        }
+        for (field, earlier) in
+            [(&mut typed.name, earlier.name), (&mut typed.email, earlier.email), (&mut form.payment, self.payment)]
+        {
+            if is_blank(field) {
                 *field = earlier;
             }
         }
-        typed
+        form
     }
 
     pub(in crate::pages) fn to_draft(&self, subject: String) -> Draft {
         let fields = self.entered_fields().into_iter().map(|(name, value)| (name.into(), value)).collect();
-        let cards = self.applied_cards().into_iter().chain(self.gift_card.parse().map(|code: CardCode| code.reveal()));
+        let cards = self.entered_cards().into_iter().filter_map(|typed| Some(typed.parse::<CardCode>().ok()?.reveal()));
         Draft { subject, fields, cards: cards.collect(), placed: None }
+    }
+
+    fn entered_cards(&self) -> Vec<String> {
+        let held = self.held_cards.split_whitespace().take(2 * MAX_CARDS);
+        let others = held.chain(Some(self.gift_card.trim()).filter(|typed| !typed.is_empty()));
+        self.applied_cards().into_iter().chain(others.map(String::from)).collect()
     }
 
     /// Returns what the customer has typed and chosen, except for codes.
@@ -178,6 +202,7 @@ impl CheckoutForm {
             ("gift_card", self.gift_card),
             ("refused_card", self.refused_card),
             ("gift_cards", self.gift_cards),
+            ("held_cards", self.held_cards),
             ("mend", self.quantity_change),
         ];
         own.into_iter().filter(|(_, value)| !value.is_empty()).chain(others).collect()
@@ -205,12 +230,11 @@ impl CheckoutForm {
 
     /// Returns the choices for the next page, with every code that is typed.
     pub(super) fn typed_choices(&self, request: &HttpRequest, settings: &ShopSettings) -> Choices {
-        let typed_card = Some(self.gift_card.trim().to_owned()).filter(|typed| !typed.is_empty());
         Choices {
             destination: self.destination(settings).filter(|_| self.is_delivery()),
             rate: self.rate_fields().chosen(),
             payment: self.chosen_payment(settings),
-            ..discount::choices(request, &self.code, self.applied_cards().into_iter().chain(typed_card).collect())
+            ..discount::choices(request, &self.code, self.entered_cards())
         }
     }
 

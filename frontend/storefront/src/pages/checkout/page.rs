@@ -177,7 +177,7 @@ impl CheckoutVisit<'_> {
         if matches!(occasion, Occasion::Arrival) {
             return Ok(response);
         }
-        let draft = Draft { cards: offer.cards.usable_codes(), ..self.draft() };
+        let draft = Draft { cards: [offer.cards.usable_codes(), offer.cards.held_codes()].concat(), ..self.draft() };
         Ok(visitor::with_cookie(response, &self.draft_cookie(draft)))
     }
 
@@ -271,8 +271,8 @@ impl CheckoutVisit<'_> {
 
     /// A code or a card that was entered stays in sight, also if the shop has just lost its last one.
     async fn code_label(&self, texts: Texts) -> Option<&'static str> {
-        let CheckoutForm { code, gift_card, gift_cards, .. } = &self.form;
-        let has_entry = [code, gift_card, gift_cards].iter().any(|text| !text.is_empty());
+        let CheckoutForm { code, gift_card, gift_cards, held_cards, .. } = &self.form;
+        let has_entry = [code, gift_card, gift_cards, held_cards].iter().any(|text| !text.is_empty());
         discount::field_label(self.shop, texts).await.or(has_entry.then(|| texts.discounts().code()))
     }
 

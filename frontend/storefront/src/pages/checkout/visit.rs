@@ -2,10 +2,11 @@
 
 use super::form::CheckoutForm;
 use super::source::Source;
-use crate::pages::draft;
+use crate::pages::{discount, draft};
 use actix_web::cookie::Cookie;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
+use domain::discount::CodeName;
 use domain::order::Order;
 use session::Session;
 use shop::Shop;
@@ -44,7 +45,11 @@ impl CheckoutVisit<'_> {
 
     /// Redirects to another page, and keeps what the customer has entered.
     pub(super) fn leave(&self, to: &str) -> HttpResponse {
-        visitor::with_cookie(self.with_session(see_other(to)), &self.draft_cookie(self.draft()))
+        let response = visitor::with_cookie(self.with_session(see_other(to)), &self.draft_cookie(self.draft()));
+        match self.form.code.parse::<CodeName>() {
+            Ok(name) if self.form.has_unchecked_code() => discount::with_cookie(self.request, name.as_str(), response),
+            Ok(_) | Err(_) => response,
+        }
     }
 
     pub(super) fn with_session(&self, response: HttpResponse) -> HttpResponse {

@@ -57,10 +57,11 @@ pub(in crate::pages) async fn pay_with_card(
 /// Fails with the reason in the customer's words.
 async fn take_card(shop: &Shop, request: &HttpRequest, order: &Order, form: &CardForm) -> Result<(), String> {
     let texts = visitor::texts(request);
-    let awaited = if order.has_unconfirmed_lines() { order.awaited_lines() } else { &[] };
     let card = shop.gift_cards.find(&form.gift_card, Some(visitor::address(request))).await;
-    let card = card.and_then(|card| card.offer(awaited)).map_err(|error| explain(texts, error))?;
-    match Box::pin(shop.orders.pay_with_card(order, card.balance, form.form.max(1), &OperatorName::default())).await {
+    let card =
+        card.and_then(|card| card.spendable(order.has_unconfirmed_lines(), serve::clock::now_ms()).and(Ok(card)));
+    let card = card.map_err(|error| explain(texts, error))?;
+    match Box::pin(shop.orders.pay_with_card(order, card.id, form.form.max(1), &OperatorName::default())).await {
         Ok(_) => Ok(()),
         Err(CounterError::Refused(refusal)) => Err(explain(texts, refusal.into())),
         Err(CounterError::NoPartPayment) => Err(texts.gift_cards().no_part_payment().into()),

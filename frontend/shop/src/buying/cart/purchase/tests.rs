@@ -266,7 +266,7 @@ fn a_guests_unfinished_checkout_buys_once_after_the_cart_is_merged_into_a_member
             let bought = checkout(&mut members, &mut desk, actor, called, TO_THE_END).expect("an end");
             assert_matches!(bought, Ok(_) | Err(CartStop::Empty));
             // The guest's cart may be settled later and merged again.
-            if let Ok(receipt) = desk.look(of.slot(1).order) {
+            if let Ok(Some(receipt)) = desk.look(of.slot(1).order) {
                 CartOrders::settle(&mut guests, example::author(6), &of.slot(1), &receipt.order.lines)
                     .expect("in range");
             }
