@@ -1,8 +1,7 @@
 //! A customer with cookies, who uses the pages or the classic API.
 
 use crate::service::TASK_TIMEOUT;
-use crate::trade::EMAIL;
-use crate::{Answer, hidden, plain_text, wait_until};
+use crate::{Answer, plain_text, wait_until};
 use parking_lot::Mutex;
 use public_api::classic::{Item, Items};
 use reqwest::header::ACCEPT;
@@ -129,21 +128,12 @@ impl Customer {
 
     /// Buys one copy of a book at the checkout.
     pub async fn presses_buy(&self, item: u32) -> Answer {
-        let checkout = format!("/checkout?book={item}");
-        self.checks_out(&checkout, self.opens(&checkout).await.has_status(200)).await
+        self.checks_out(self.opens(&format!("/checkout?book={item}")).await.has_status(200), &[]).await
     }
 
-    /// Sends the form of a checkout that was opened before, for Ann, who collects her books. Sending it again repeats the same
-    /// purchase.
-    ///
-    /// # Panics
-    /// If the page has no such form.
-    pub async fn checks_out(&self, action: &str, page: &Answer) -> Answer {
-        let hidden = |name| (name, hidden(&page.text, name).unwrap_or_else(|| panic!("no {name} in the form: {page}")));
-        let typed = [("handover", "collection"), ("name", "Ann Lee"), ("email", EMAIL)];
-        let form =
-            [["token", "key", "amount"].map(hidden), typed.map(|(name, value)| (name, value.to_owned()))].concat();
-        self.send(self.request(Method::POST, action).header(ACCEPT, "text/html").form(&form)).await
+    /// Sends the form of a checkout for Ann, with these fields. Sending it again repeats the same purchase.
+    pub async fn checks_out(&self, page: &Answer, fields: &[(&str, &str)]) -> Answer {
+        crate::Form::for_ann(page).with(fields).send(self).await
     }
 
     /// Sends a GET request as a program does, without asking for a page.

@@ -2,7 +2,7 @@
 
 use crate::counter::{Clerk, list_of};
 use crate::service::{Service, until_status};
-use crate::{Answer, hidden};
+use crate::{Answer, Form};
 use reqwest::Method;
 use serde_json::json;
 
@@ -22,8 +22,8 @@ pub async fn orders_for(service: &Service, name: &str, codes: &[&str], own: &[(&
     let usual = usual.into_iter().filter(|(name, _)| own.iter().all(|(other, _)| other != name));
     let fields: Vec<_> = usual.chain(own.iter().copied()).collect();
     let form = service.posts("/desk/scan/phone", &[&fields[..], &[("update", "1")]].concat()).await;
-    let amount = hidden(&form.text, "amount").expect("a total");
-    let placed = service.submits("/desk/scan/phone", &[&fields[..], &[("amount", &amount)]].concat()).await;
+    let placed = Form::order(&form).send(&service.desk).await;
+    placed.has_status(303);
     format!("/desk/orders/{}", placed.header("location").rsplit('=').next().expect("a number"))
 }
 

@@ -19,17 +19,8 @@ const STOCK: &str = "id,title,authors,topic,tax_class,price,units\n\
 
 /// Orders one copy with "Buy now", and returns the address of the order's page.
 async fn order(customer: &Customer, item: u32, email: &str, payment: &str) -> String {
-    let path = format!("/checkout?book={item}&quantity=1");
-    let page = customer.opens(&path).await;
-    let amount = hidden(&page.text, "amount").expect("a total");
-    let fields = [
-        ("name", "Ada Lovelace"),
-        ("email", email),
-        ("handover", "collection"),
-        ("payment", payment),
-        ("amount", &amount),
-    ];
-    let answer = tests::desk::sends_form(customer, &page, &path, &fields).await;
+    let page = customer.opens(&format!("/checkout?book={item}&quantity=1")).await;
+    let answer = customer.checks_out(&page, &[("name", "Ada Lovelace"), ("email", email), ("payment", payment)]).await;
     answer.has_status(303).header("location").split('?').next().expect("a path").into()
 }
 

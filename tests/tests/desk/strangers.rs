@@ -52,10 +52,7 @@ async fn open_at(browser: &Customer, address: &str, path: &str) -> Answer {
 
 /// Sends the checkout's form for the cart of a browser at this address.
 async fn check_out(browser: &Customer, address: &str, email: &str) -> Answer {
-    let page = browser.opens("/checkout").await;
-    let names = ["token", "key", "lines", "total", "amount"];
-    let mut form = names.map(|name| (name, hidden(&page.text, name).expect(name))).to_vec();
-    form.extend([("name", "Ann Lee".to_owned()), ("email", email.to_owned()), ("handover", "collection".to_owned())]);
+    let form = tests::Form::for_ann(&browser.opens("/checkout").await).with(&[("email", email)]).fields;
     browser.send(browser.request(Method::POST, "/checkout").header("X-Forwarded-For", address).form(&form)).await
 }
 

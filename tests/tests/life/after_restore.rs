@@ -207,7 +207,8 @@ async fn after_a_restore_a_gift_stays_given_and_the_link_of_a_lost_one_is_not_re
     // The form comes from the checkout that still has one.
     let give = async |to_give: &str| {
         let giver = shop.customer();
-        giver.checks_out(&page_of(to_give), &giver.opens(&page_of(&late)).await).await
+        let form = tests::Form::for_ann(&giver.opens(&page_of(&late)).await);
+        tests::Form { action: page_of(to_give), ..form }.send(&giver).await
     };
     give(&early).await.has_status(303);
     let file = back_up(&shop).await;

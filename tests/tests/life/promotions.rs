@@ -37,14 +37,6 @@ async fn assert_price(service: &Service, euros: u64) {
     visitor.opens("/books/1").await.has_text(&[&shown]);
 }
 
-async fn submit(customer: &Customer, page: &Answer) -> Answer {
-    let names = ["token", "key", "lines", "total", "amount"];
-    let values = names.map(|name| hidden(&page.text, name).expect(name));
-    let typed = [("name", "Ann Lee"), ("email", EMAIL), ("handover", "collection")];
-    let form: Vec<_> = names.into_iter().zip(values.iter().map(String::as_str)).chain(typed).collect();
-    customer.posts("/checkout", &form).await
-}
-
 #[tokio::test]
 async fn all_prices_change_at_midnight_and_the_checkout_shows_the_new_total_first() {
     let zone: Zone = ZONE.parse().expect("a time zone");
@@ -65,10 +57,10 @@ async fn all_prices_change_at_midnight_and_the_checkout_shows_the_new_total_firs
         let checkout = customer.opens("/checkout").await;
 
         set_clock(&clock, midnight_ms + 1000);
-        let page = submit(&customer, &checkout).await;
+        let page = customer.checks_out(&checkout, &[]).await;
         page.has_status(409).has_text(&[&format!("Total to pay €{after}.00")]);
         assert_price(&service, after).await;
-        submit(&customer, &page).await.has_status(303);
+        customer.checks_out(&page, &[]).await.has_status(303);
         customer.wait_for_text("/sale", &[if after == 15 { "Emma" } else { "Nothing is on sale" }]).await;
         customer.wait_for_page("/api/v1/books?sort=price&limit=1", &format!(r#""id":{cheapest},"#)).await;
     }

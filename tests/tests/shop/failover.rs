@@ -233,13 +233,13 @@ async fn buy_without_order_replicas_is_503_within_a_second() {
     shop.kill("orderB").await;
     assert_quick_refusals(&shop).await;
     // The checkout first looks for an earlier order of its form, and so it waits for the order replicas twice.
-    assert_error_page(&customer.checks_out("/checkout?book=3", &form).await, 2 * SECOND);
+    assert_error_page(&customer.checks_out(&form, &[]).await, 2 * SECOND);
     // Customers can still look at books.
     customer.looks_up(5).await.expect("the catalogs are up");
     customer.opens("/books/6").await.has_status(200);
     shop.restart("orderB").await;
     assert_sells_to_many(&shop).await;
-    let receipt = customer.checks_out("/checkout?book=3", &form).await;
+    let receipt = customer.checks_out(&form, &[]).await;
     assert_eq!(receipt.status, 303, "the form that failed buys now: {receipt}");
     shop.restart("orderA").await;
     shop.wait_for_agreement(AGREEMENT).await;

@@ -128,8 +128,8 @@ async fn a_form_sent_twice_buys_once_and_one_that_is_not_ours_buys_nothing() {
     let customer = shop.customer();
     let checkout = "/checkout?book=1";
     let page = customer.opens(checkout).await;
-    let (first, second) = tokio::join!(customer.checks_out(checkout, &page), customer.checks_out(checkout, &page));
-    let reload = customer.checks_out(checkout, &page).await;
+    let (first, second) = tokio::join!(customer.checks_out(&page, &[]), customer.checks_out(&page, &[]));
+    let reload = customer.checks_out(&page, &[]).await;
     assert_eq!(first.status, 303, "{first}");
     assert!(first.header("location").starts_with("/orders/"), "{first:?}");
     for other in [second, reload] {
@@ -140,7 +140,7 @@ async fn a_form_sent_twice_buys_once_and_one_that_is_not_ours_buys_nothing() {
         );
     }
     // A form token is refused in another session and without one.
-    let stranger = shop.customer().checks_out(checkout, &page).await;
+    let stranger = shop.customer().checks_out(&page, &[]).await;
     assert_eq!(stranger.status, 403, "{stranger}");
     assert!(stranger.header("content-type").starts_with("text/html"), "{stranger}");
     let cross = customer.request(Method::POST, checkout).header("Sec-Fetch-Site", "cross-site");

@@ -40,7 +40,7 @@ fn checkout(path: &str, item: &str) -> String {
 
 /// Buys a gift at a checkout that was opened before.
 async fn give_item(giver: &Customer, path: &str, page: &Answer, item: &str) -> Answer {
-    giver.checks_out(&checkout(path, item), page).await
+    tests::Form { action: checkout(path, item), ..tests::Form::for_ann(page) }.send(giver).await
 }
 
 /// Marks an item as given from elsewhere.

@@ -25,6 +25,7 @@ mod desk_work;
 mod disk_space;
 mod durability;
 mod endpoints;
+mod entrances;
 mod failover;
 mod feeds;
 mod footprint;

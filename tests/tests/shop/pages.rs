@@ -39,7 +39,7 @@ async fn a_shop_without_carts_offers_none_and_sells_as_ever() {
     let book = customer.opens("/books/1").await;
     let checkout = send_form(&customer, &book, "/books/1/checkout", &[("quantity", "2")]).await;
     assert_lacks(&checkout.has_status(200).text, &["/sign-in"]);
-    let bought = customer.checks_out("/checkout?book=1&quantity=2", &checkout).await;
+    let bought = customer.checks_out(&checkout, &[]).await;
     let place = bought.has_status(303).header("location").trim_end_matches("?found=1");
     let receipt = customer.opens(place).await;
     assert_has(&receipt.has_status(200).text, &["€20.00"]);
@@ -67,7 +67,7 @@ async fn a_guest_buys_by_forms_alone_while_a_replica_of_each_tier_is_dead() {
     // The other frontend shows the same cart.
     let customer = customer.at(shop.url("frontendB"));
     let page = customer.opens("/checkout").await;
-    let bought = customer.checks_out("/checkout", page.has_status(200)).await;
+    let bought = customer.checks_out(page.has_status(200), &[]).await;
     let receipt = customer.opens(bought.has_status(303).header("location")).await;
     assert_has(&receipt.has_status(200).text, &["Thank you for your order."]);
     assert_has(&customer.opens("/cart").await.text, &["Your basket is empty"]);

@@ -86,22 +86,6 @@ async fn a_rate_that_does_not_apply_is_never_charged() {
 }
 
 #[tokio::test]
-async fn a_repeated_request_gets_its_order_after_the_rate_was_renamed() {
-    let service = start().await;
-    let buyer = service.shop.customer();
-    let body = json!({"lines": [{"item": 1, "quantity": 1}], "customer": customer(PORTLAND, "Priority")});
-    let send = async |key| {
-        buyer.send(buyer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", key).json(&body)).await
-    };
-    let first = until_status(201, async || send("one").await).await;
-    service.submits("/desk/settings", &[("delivery", "US 12; name Express")]).await;
-    let again = send("one").await;
-    assert_eq!(again.has_status(201).string("/uuid"), first.string("/uuid"));
-    assert_eq!((again.string("/delivery_rate"), again.integer("/delivery_cents")), ("Priority".into(), 1000));
-    send("two").await.is_problem(409, "no-delivery");
-}
-
-#[tokio::test]
 async fn an_american_shop_has_no_british_words() {
     let service = start().await;
     service.submits("/desk/settings", &[("only_language", "en")]).await;

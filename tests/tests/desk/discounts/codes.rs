@@ -211,28 +211,6 @@ async fn each_reason_has_its_own_cap() {
 }
 
 #[tokio::test]
-async fn a_repeated_request_gets_its_order_when_the_code_is_gone() {
-    let service = start(&[FREE_PRICES]).await;
-    save_code(&service, "FIVE", "amount", "5", &[]).await;
-    let customer = with_cart(&service, &[(1, 1)]).await;
-    let cart = json!({"customer": ada(EMAIL), "discount_code": "FIVE"});
-    let mut order = cart.clone();
-    order["lines"] = json!([{"item": 2, "quantity": 1}]);
-    let send = async |path: &str, body| {
-        let request = customer.request(Method::POST, path).header("Idempotency-Key", path).json(body);
-        let answer = customer.send(request).await;
-        (answer.has_status(201).string("/uuid"), answer.integer("/discount/cents"))
-    };
-    let first = [send("/api/v1/cart/checkout", &cart).await, send("/api/v1/orders", &order).await];
-    service.submits("/desk/discounts", &[("delete", "FIVE")]).await;
-    customer.send(customer.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 4}))).await.has_status(200);
-    assert_eq!([send("/api/v1/cart/checkout", &cart).await, send("/api/v1/orders", &order).await], first);
-    assert_eq!(first.map(|(_, cents)| cents), [500, 500]);
-    let another = customer.request(Method::POST, "/api/v1/cart/checkout").header("Idempotency-Key", "another");
-    customer.send(another.json(&cart)).await.is_problem(409, "code-refused");
-}
-
-#[tokio::test]
 async fn a_form_that_was_opened_earlier_undoes_no_edit_of_a_code() {
     let service = start(&[]).await;
     save_code(&service, "MAY", "percent", "40", &[]).await;

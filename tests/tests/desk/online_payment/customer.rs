@@ -28,12 +28,9 @@ async fn post(customer: &Customer, path: &str, fields: &[(&str, &str)]) -> Answe
 /// Sends the checkout for a collection, and returns the order. Without `payment`, the form lacks that field.
 async fn check_out(shop: &PayingShop, customer: &Customer, path: &str, payment: Option<&str>) -> PlacedOrder {
     let page = customer.opens(path).await;
-    let names = ["token", "key", "lines", "total", "amount"];
-    let values: Vec<_> = names.into_iter().filter_map(|name| Some((name, hidden(&page.text, name)?))).collect();
-    let mut form: Vec<(&str, &str)> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
-    form.extend([("name", "Ann Lee"), ("email", EMAIL), ("handover", "collection")]);
-    form.extend(payment.map(|payment| ("payment", payment)));
-    PlacedOrder::from_link(&shop.service, post(customer, path, &form).await.header("location")).await
+    let fields = Vec::from_iter(payment.map(|payment| ("payment", payment)));
+    let placed = until_status(303, async || customer.checks_out(&page, &fields).await).await;
+    PlacedOrder::from_link(&shop.service, placed.header("location")).await
 }
 
 #[tokio::test]

@@ -3,11 +3,8 @@
 use crate::small_shop;
 use reqwest::Method;
 use serde_json::{Value, json};
-use tests::counter::{Clerk, STOCK, list_of};
-use tests::desk::sends_form;
 use tests::service::{Service, until_available};
-use tests::special_orders::LEDGER;
-use tests::{Answer, ApiClient, Customer, assert_lacks, hidden};
+use tests::{Answer, ApiClient, Customer, assert_lacks};
 
 fn order_of(name: &str) -> Value {
     let address = json!({"street": format!("{name}weg 1"), "postal_code": "10115", "city": "Berlin", "country": "DE"});
@@ -55,19 +52,6 @@ async fn another_request_with_the_key_is_refused_and_learns_nothing() {
 }
 
 #[tokio::test]
-async fn a_session_that_serves_two_customers_keeps_them_apart() {
-    let service = Service::start_with(small_shop()).await;
-    let kiosk = service.shop.customer();
-    kiosk.send(kiosk.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": 1}))).await;
-    let checks_out = async |name| {
-        send(&kiosk, "/api/v1/cart/checkout", &json!({"customer": order_of(name)["customer"]}), None).await
-    };
-    let uuid = checks_out("ann").await.has_status(201).string("/uuid");
-    checks_out("ben").await.is_problem(422, "other-basket");
-    assert_eq!(checks_out("ann").await.has_status(201).string("/uuid"), uuid);
-}
-
-#[tokio::test]
 async fn each_api_token_has_its_own_keys() {
     let service = Service::start_with(small_shop()).await;
     let (till, app) =
@@ -81,34 +65,12 @@ async fn each_api_token_has_its_own_keys() {
 }
 
 #[tokio::test]
-async fn two_tabs_of_a_phone_order_lose_no_caller() {
-    let service = Service::start_with_stock(small_shop(), STOCK).await;
-    let list = list_of(&Clerk::new(service.desk.clone(), "phone").await.scans(&[LEDGER]).await);
-    let places = async |list: &str, name: &str| {
-        let fields = [("list", list), ("name", name), ("phone", "030 1234567"), ("payment", "on-receipt")];
-        let form = service.posts("/desk/scan/phone", &[&fields[..], &[("update", "1")]].concat()).await;
-        let amount = hidden(&form.text, "amount").expect("a total");
-        service.posts("/desk/scan/phone", &[&fields[..], &[("amount", &amount)]].concat()).await
-    };
-    let first = places(&list, "Ann Lee").await.has_status(303).header("location").to_owned();
-    assert_eq!(places(&list, "Ann Lee").await.header("location"), first);
-
-    let refusal = places(&list, "Ben Ray").await;
-    refusal.has_status(409).has_text(&["has already been placed"]);
-    let second = places(&hidden(&refusal.text, "list").expect("a list"), "Ben Ray").await;
-    assert_ne!(second.has_status(303).header("location"), first);
-    service.shop.customer().wait_for_copies(1, 3).await;
-}
-
-#[tokio::test]
 async fn a_checkout_that_is_sent_again_for_another_person_says_that_nothing_new_was_ordered() {
     let service = Service::start_with(small_shop()).await;
     let (customer, path) = (service.shop.customer(), "/checkout?book=1&quantity=1");
     let form = customer.opens(path).await;
-    let amount = hidden(&form.text, "amount").expect("a total");
     let orders = async |name| {
-        let fields = [("amount", &*amount), ("name", name), ("email", "ann@example.org"), ("handover", "collection")];
-        let response = sends_form(&customer, &form, path, &fields).await;
+        let response = customer.checks_out(&form, &[("name", name)]).await;
         customer.opens(response.has_status(303).header("location")).await
     };
     orders("Ann Lee").await.has_text(&["Ann Lee"]);

@@ -23,25 +23,7 @@ async fn open_checkout(service: &Service) -> (Customer, Answer) {
 
 /// Sends the hidden fields of the checkout with these.
 pub(crate) async fn submit(customer: &Customer, page: &Answer, fields: &[&[(&str, &str)]]) -> Answer {
-    let names = ["token", "key", "lines", "total", "amount"];
-    let hidden = names.map(|name| (name, hidden(&page.text, name).unwrap_or_else(|| panic!("no {name}: {page}"))));
-    let shown = [
-        "dates",
-        "later",
-        "checked_code",
-        "is_code_applied",
-        "gift_cards",
-        "refused_card",
-        "card_cents",
-        "default_rate",
-    ];
-    let shown = shown.into_iter().filter_map(|name| Some((name, tests::hidden(&page.text, name)?)));
-    let is_typed = fields.concat().iter().any(|(name, _)| *name == "code");
-    let code = tests::hidden(&page.text, "code").filter(|_| !is_typed).map(|code| ("code", code));
-    let hidden: Vec<_> = hidden.into_iter().chain(shown).chain(code).collect();
-    let form: Vec<(&str, &str)> =
-        hidden.iter().map(|(name, value)| (*name, value.as_str())).chain(fields.concat()).collect();
-    customer.send(customer.request(Method::POST, "/checkout").form(&form)).await
+    tests::Form::blank_order(page).with(&fields.concat()).send(customer).await
 }
 
 async fn total_of(service: &Service, bought: &Answer) -> Value {

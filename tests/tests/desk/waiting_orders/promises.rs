@@ -33,12 +33,7 @@ impl Guest {
     }
 
     async fn sends(&self, page: &Answer, own: &[(&str, &str)]) -> Answer {
-        let names = ["token", "key", "lines", "total", "amount", "dates", "later"];
-        let shown: Vec<_> = names.into_iter().filter_map(|name| Some((name, hidden(&page.text, name)?))).collect();
-        let typed = BY_POST.into_iter().filter(|(name, _)| *name != "payment");
-        let typed = typed.chain([("name", "Ann Lee"), ("email", EMAIL), ("payment", "in-advance")]);
-        let fields = shown.iter().map(|(name, value)| (*name, value.as_str())).chain(typed).chain(own.iter().copied());
-        self.0.posts("/checkout", &fields.collect::<Vec<_>>()).await
+        self.0.checks_out(page, &[&BY_POST[..], &[("payment", "in-advance")], own].concat()).await
     }
 }
 
