@@ -4,9 +4,10 @@ use crate::https::warn_of_unserved_address;
 use crate::out::say;
 use crate::shop::Shop;
 use config::{Host, Member, Roster, Tier};
-use serde::de::DeserializeOwned;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::time::{Duration, Instant};
+use wire::call::Call;
+use wire::calls::ReadInvitation;
 
 /// Maximum wait for an answer. A frontend that has just started may not have reached the cart replicas yet.
 const FRONTEND_TIMEOUT: Duration = Duration::from_secs(3);
@@ -21,8 +22,7 @@ impl Shop {
         let scheme = if roster.certificate().is_some() { "https" } else { "http" };
         let public_url = self.public_url(roster);
         let url = public_url.as_ref().map_or_else(|| frontend.url().replacen("http", scheme, 1), ToString::to_string);
-        let invitation =
-            self.ask_frontend::<Option<String>>(roster, frontend, frontend::INVITATION_PATH).await.flatten();
+        let invitation = self.ask_frontend(roster, frontend, &ReadInvitation).await.flatten();
         say(format_args!("\nThe shop:     {url}/"));
         match phone_address(frontend) {
             _ if public_url.is_some() => (),
@@ -52,16 +52,16 @@ impl Shop {
     }
 
     /// Asks a frontend something that depends on the shop's settings; `None` if it can't tell.
-    pub(crate) async fn ask_frontend<T: DeserializeOwned>(
+    pub(crate) async fn ask_frontend<C: Call>(
         &self,
         roster: &Roster,
         frontend: &Member,
-        path: &str,
-    ) -> Option<T> {
+        query: &C,
+    ) -> Option<C::Response> {
         let caller = self.caller(roster, frontend)?;
         let began = Instant::now();
         while began.elapsed() < FRONTEND_TIMEOUT {
-            if let Ok(answer) = caller.get(frontend, path, FRONTEND_TIMEOUT).await {
+            if let Ok(answer) = caller.call(frontend, query).await {
                 return Some(answer);
             }
             tokio::time::sleep(RETRY_DELAY).await;

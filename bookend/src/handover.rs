@@ -5,13 +5,9 @@ use crate::shop::Shop;
 use config::{Member, ReplicaName, Roster, Tier};
 use domain::handover::HandoverStatus;
 use futures::future::join_all;
-use serve::Caller;
+use peers::Caller;
 use serve::health::Ready;
-use std::time::Duration;
-use wire::paths;
-
-/// Timeout of the announcement. A catalog that misses it asks the others to stand in, and they decline.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
+use wire::calls::AnnounceClosing;
 
 impl Shop {
     /// Tells the catalogs not to hand over, if all of them are about to stop. Each can then open again without the others.
@@ -21,7 +17,7 @@ impl Shop {
         let Some(secrets) = self.secrets_for_calls(roster.spans_machines()) else { return };
         let caller = Caller::for_any_version(&secrets);
         if catalogs.iter().all(|catalog| is_stopping(catalog)) {
-            join_all(catalogs.iter().map(|to| caller.post::<_, ()>(to, paths::CLOSING, &(), REQUEST_TIMEOUT))).await;
+            join_all(catalogs.iter().map(|to| caller.call(to, &AnnounceClosing))).await;
         }
     }
 

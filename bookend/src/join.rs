@@ -10,18 +10,21 @@ use crate::signals::Signals;
 use actix_web::web::{self, Data, Json};
 use config::{Host, Member, ReplicaName, Secrets, Tier};
 use derive_more::Display;
+use peers::Caller;
 use serde_json::Value;
 use serve::command_line::Fatal;
-use serve::{Caller, Insider, Limits, Readiness, Server};
+use serve::{Insider, Limits, Readiness, Server};
 use std::str::FromStr;
 use std::time::Duration;
 use tokio::sync::Notify;
+use wire::call::Call as _;
 
 /// How long a code can be used.
 const VALID_FOR: Duration = Duration::from_mins(10);
-/// Maximum time for the transfer.
-const TIMEOUT: Duration = Duration::from_secs(10);
-const PATH: &str = "/files";
+
+wire::calls! {
+    struct ReadFiles -> MachineFiles = get("/files").timeout(Duration::from_secs(10));
+}
 
 /// A one-time code, such as `192.0.2.10:40123/0f3a…`.
 #[derive(Clone, Debug, PartialEq, Eq, Display)]
@@ -76,7 +79,7 @@ pub(crate) async fn invite(shop: &Shop, port: u16) -> Result<(), Fatal> {
     let offered = Data::new((files, Notify::new()));
     let offer = offered.clone();
     let bound = Server { member, secrets, certificate: None, readiness, limits }.bind(move |config| {
-        config.app_data(offer.clone()).route(PATH, web::get().to(hand_over));
+        config.app_data(offer.clone()).route(ReadFiles::ROUTE.path, web::get().to(hand_over));
     })?;
     let code = Code { host, port: bound.address().port(), key };
     say(format_args!("Run this on the other machine within {} minutes:\n", VALID_FOR.as_secs() / 60));
@@ -110,7 +113,7 @@ pub(crate) async fn join(shop: &mut Shop, code: &Code) -> Result<(), Fatal> {
     let (tier, letter) = (name.tier(), name.letter());
     let from = Member { tier, letter, name: name.clone(), host: code.host.clone(), port: code.port };
     let caller = Caller::new(&Secrets::of_code(&code.key), &name);
-    let files: MachineFiles = caller.get(&from, PATH, TIMEOUT).await.map_err(|error| {
+    let files = caller.call(&from, &ReadFiles).await.map_err(|error| {
         Fatal::Failed(format!(
             "the shop's files can't be fetched: {error}. A code works once and expires after ten minutes"
         ))

@@ -6,11 +6,10 @@ use crate::out::say_of;
 use crate::readiness::READY_WITHIN;
 use crate::shop::Shop;
 use config::{Member, ReplicaName, Roster, Tier};
-use domain::timeouts;
 use futures::future::join_all;
+use order_rules::calls::FetchCustomers;
 use serve::command_line::Fatal;
 use std::time::{Duration, Instant};
-use wire::paths;
 use wire::readiness::JournalDetail;
 
 const POLL: Duration = Duration::from_millis(200);
@@ -85,6 +84,6 @@ impl Shop {
             return false;
         }
         let Some(caller) = self.caller(roster, peer) else { return false };
-        caller.post::<_, ()>(peer, paths::FETCH_CUSTOMERS, &(), timeouts::REQUEST).await.is_ok()
+        caller.call(peer, &FetchCustomers).await.is_ok()
     }
 }

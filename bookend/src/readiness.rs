@@ -5,8 +5,8 @@ use crate::shop::Shop;
 use config::{Member, Roster, Secrets, Tier};
 use domain::timeouts;
 use futures::future::join_all;
+use peers::Caller;
 use serde_json::Value;
-use serve::Caller;
 use serve::health::Ready;
 use std::fs;
 use std::time::{Duration, Instant};
@@ -42,7 +42,7 @@ impl Shop {
         if body["ready"].is_boolean() && body["replica"].is_null() {
             let private = async {
                 let caller = Caller::for_any_version(&self.secrets_for_calls(!member.is_here())?);
-                Ready::fetch(&caller, member, timeouts::REQUEST).await
+                caller.state(member).await
             };
             return private.await.ok_or_else(|| format!("the frontend at {url} does not accept this shop's secrets"));
         }

@@ -3,11 +3,14 @@
 use crate::out::{say, warn};
 use crate::shop::Shop;
 use config::{Member, Roster, Tier};
+use domain::ItemId;
 use public_api::classic::{Bought, Item, Items};
 use reqwest::Method;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::time::{Duration, Instant};
+use wire::call::Call;
+use wire::calls::IsSampleShop;
 
 /// One for each order replica of a new shop.
 const PURCHASES: u64 = 2;
@@ -33,9 +36,14 @@ struct Response<T> {
     cache: String,
 }
 
+wire::calls! {
+    struct ListClassicItems -> Items = get("/item");
+    struct ReadClassicItem { id: ItemId } -> Items = get("/item/{id}");
+}
+
 /// Runs the client, unless the shop has its own books, staff or settings.
 pub(crate) async fn run(shop: &Shop, roster: &Roster, frontend: &Member) {
-    match shop.ask_frontend(roster, frontend, frontend::SAMPLE_SHOP_PATH).await {
+    match shop.ask_frontend(roster, frontend, &IsSampleShop).await {
         Some(true) => {
             if let Err(failure) = (SampleClient { shop, roster, frontend }).show_design().await {
                 warn(format_args!("The sample client has stopped: {failure}"));
@@ -91,7 +99,7 @@ impl SampleClient<'_> {
     /// Returns the first book with enough copies. It asks a catalog, so that the frontend's cache stays empty.
     async fn choose_book(&self) -> Result<Item, Failure> {
         let catalog = self.roster.in_tier(Tier::Catalog).next().ok_or("the shop has no catalog")?;
-        let books = self.ask_catalog(catalog, "/item").await?;
+        let books = self.ask_catalog(catalog, &ListClassicItems).await?;
         books.into_iter().find(|book| book.count >= PURCHASES).ok_or_else(|| "the sample books are sold out".into())
     }
 
@@ -125,12 +133,12 @@ impl SampleClient<'_> {
 
     /// Prints a catalog's count of the book. Sales are pushed in the background, so it first waits a moment for the expected one.
     async fn show_count_at(&self, catalog: &Member, book: &Item, expected: u64) -> Result<(), Failure> {
-        let path = format!("/item/{}", book.id);
+        let query = ReadClassicItem { id: book.id };
         let began = Instant::now();
         loop {
-            let count = count_of_first(&self.ask_catalog(catalog, &path).await?)?;
+            let count = count_of_first(&self.ask_catalog(catalog, &query).await?)?;
             if count == expected || began.elapsed() > MAX_WAIT {
-                print_step(&format!("GET {path}"), catalog.name.as_str(), &format!("{count} in stock"));
+                print_step(&format!("GET {}", query.address()), catalog.name.as_str(), &format!("{count} in stock"));
                 return Ok(());
             }
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -147,11 +155,9 @@ impl SampleClient<'_> {
         Ok(Response { body: response.json().await.map_err(failure)?, replica, cache })
     }
 
-    async fn ask_catalog(&self, catalog: &Member, path: &str) -> Result<Vec<Item>, Failure> {
+    async fn ask_catalog(&self, catalog: &Member, query: &impl Call<Response = Items>) -> Result<Vec<Item>, Failure> {
         let caller = self.shop.caller(self.roster, catalog).ok_or("the shop's secrets can't be read")?;
-        let books: Items =
-            caller.get(catalog, path, domain::timeouts::REQUEST).await.map_err(|error| error.to_string())?;
-        Ok(books.item)
+        Ok(caller.call(catalog, query).await.map_err(|error| error.to_string())?.item)
     }
 }
 

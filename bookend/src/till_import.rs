@@ -5,16 +5,14 @@ use crate::shop::{Shop, failed, failed_at};
 use actix_web::web::Bytes;
 use config::{Roster, Tier};
 use domain::till::MAX_FILE_BYTES;
+use peers::CallError;
 use serde::Deserialize;
-use serve::CallError;
 use serve::command_line::Fatal;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
+use wire::call::{Call, Route};
 
-const PATH: &str = "/api/v1/desk/till-sales";
-/// A preview reads the whole file in one request.
-const TIMEOUT: Duration = Duration::from_mins(10);
 const COLUMNS: [&str; 11] =
     ["receipt", "date", "time", "barcode", "sku", "name", "quantity", "price", "total", "discount", "tax"];
 
@@ -52,6 +50,28 @@ fn parse_column(text: &str) -> Result<(String, String), String> {
     let column = text.split_once('=').filter(|(ours, _)| COLUMNS.contains(&ours.trim()));
     let column = column.map(|(ours, heading)| (ours.trim().into(), heading.trim().into()));
     column.ok_or_else(|| format!("write it as receipt=Heading, with one of {}", COLUMNS.join(", ")))
+}
+
+/// The file, and the query with the options of its import.
+#[derive(serde::Serialize)]
+struct TillUpload {
+    query: String,
+    #[serde(skip)]
+    file: Bytes,
+}
+
+impl Call for TillUpload {
+    type Response = Part;
+    // A preview reads the whole file in one request.
+    const ROUTE: Route = Route::upload("/api/v1/desk/till-sales").timeout(Duration::from_mins(10));
+
+    fn address(&self) -> String {
+        format!("{}?{}", Self::ROUTE.path, self.query)
+    }
+
+    fn bytes(&self) -> Bytes {
+        self.file.clone()
+    }
 }
 
 /// The API's `TillImport`.
@@ -94,17 +114,17 @@ pub(crate) async fn import(shop: &Shop, arguments: &TillImportArgs) -> Result<Ex
         )));
     }
     let roster = shop.roster()?;
-    let mut all = send(shop, &roster, &arguments.path(None), &file).await?;
+    let mut all = send(shop, &roster, &arguments.upload(None, &file)).await?;
     while let Some(cursor) = all.next.take() {
         say(format_args!("{cursor} of {} lines are done.", all.lines));
-        all.add(send(shop, &roster, &arguments.path(Some(&cursor)), &file).await?);
+        all.add(send(shop, &roster, &arguments.upload(Some(&cursor), &file)).await?);
     }
     all.print(arguments.check);
     Ok(if all.bad > 0 || all.postponed > 0 { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }
 
 impl TillImportArgs {
-    fn path(&self, cursor: Option<&str>) -> String {
+    fn upload(&self, cursor: Option<&str>, file: &Bytes) -> TillUpload {
         let options = [
             ("preview", self.check.then_some("true")),
             ("from", self.from.as_deref()),
@@ -118,16 +138,16 @@ impl TillImportArgs {
         query
             .extend_pairs(&self.map)
             .extend_pairs(options.into_iter().filter_map(|(name, value)| Some((name, value?))));
-        format!("{PATH}?{}", query.finish())
+        TillUpload { query: query.finish(), file: file.clone() }
     }
 }
 
 /// Asks one frontend after another. A repetition is safe.
-async fn send(shop: &Shop, roster: &Roster, path: &str, file: &Bytes) -> Result<Part, Fatal> {
+async fn send(shop: &Shop, roster: &Roster, upload: &TillUpload) -> Result<Part, Fatal> {
     let mut failure = "no frontend is responding".to_owned();
     for frontend in roster.in_tier(Tier::Frontend) {
         let Some(caller) = shop.caller(roster, frontend) else { continue };
-        match caller.put_bytes(frontend, path, file.clone(), TIMEOUT).await {
+        match caller.call(frontend, upload).await {
             Ok(part) => return Ok(part),
             Err(CallError::Refused { problem, .. }) if problem.status < 500 => {
                 let option = match problem.field.as_deref() {

@@ -11,7 +11,7 @@ use crate::http::AppState;
 use crate::layout_status::LayoutError;
 use config::Member;
 use crdt::Object;
-use serve::{CallError, Caller, Fleet};
+use peers::{CallError, Caller, Fleet};
 use wire::cart::{Key, Merge, Places};
 
 pub(crate) use compare::compare;

@@ -8,10 +8,10 @@ use crate::layout_status::{Identity, LayoutStatus};
 use crate::store::Store;
 use actix_web::web::{Data, ServiceConfig};
 use domain::{Problem, ProblemKind};
-use serve::endpoint::{self, Endpoint, at, internal};
+use serve::endpoint::{self, Endpoint, at};
+use serve::handle;
 use std::sync::Arc;
 use wire::cart::LayoutKnowledge;
-use wire::paths;
 
 /// Maximum size of a request body with many objects.
 const OBJECTS_BYTES: usize = 16 << 20;
@@ -63,15 +63,15 @@ fn own_endpoints() -> Vec<Endpoint> {
             .operator()
             .put(objects::put)
             .operator(),
-        at("/layout").read(layout::show).operator().put(layout::change).operator(),
-        at("/layout/objects").read(layout::objects).operator(),
-        internal(paths::EXCHANGE_LAYOUTS).post(layout::exchange),
-        internal(paths::READ_OBJECTS).body_up_to(OBJECTS_BYTES).log_only_failures().post(objects::read),
-        internal(paths::MERGE_OBJECTS).body_up_to(OBJECTS_BYTES).log_only_failures().post(objects::merge),
-        internal(paths::FORGET_OBJECTS).post(objects::forget),
-        internal(paths::KEYS_OF_CATEGORY).get(objects::of_category),
-        internal(paths::KEYS_OF_KIND).get(objects::of_kind),
-        internal(paths::BUCKET_DIGESTS).get(digests::buckets),
-        internal(paths::OBJECT_DIGESTS).get(digests::bucket),
+        handle(layout::show).and(handle(layout::change)),
+        handle(layout::objects),
+        handle(layout::exchange),
+        handle(objects::read).body_up_to(OBJECTS_BYTES),
+        handle(objects::merge).body_up_to(OBJECTS_BYTES),
+        handle(objects::forget),
+        handle(objects::of_category),
+        handle(objects::of_kind),
+        handle(digests::buckets),
+        handle(digests::bucket),
     ]
 }

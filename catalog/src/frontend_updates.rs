@@ -5,10 +5,9 @@
 use crate::followers::Follower;
 use config::Member;
 use domain::ItemState;
-use domain::timeouts;
-use serve::{Caller, Fleet};
+use peers::{Caller, Fleet};
 use std::time::Duration;
-use wire::paths;
+use wire::calls::PushItems;
 
 /// Maximum time that changes are kept for a frontend that is down. Its cached states are too old by then.
 const MAX_DOWNTIME: Duration = Duration::from_secs(1);
@@ -32,12 +31,12 @@ pub(crate) async fn push_to_frontend(follower: Follower<ItemState>, frontend: Me
                 while !follower.take(MAX_BOOKS).is_empty() {}
                 break;
             }
-            let result: Result<(), _> = caller.post(&frontend, paths::PUSH_ITEMS, &news, timeouts::REQUEST).await;
-            if let Err(error) = result {
+            let is_full = news.len() >= MAX_BOOKS;
+            if let Err(error) = caller.call(&frontend, &PushItems(news)).await {
                 tracing::debug!(frontend = %frontend.name, %error, "can't push a change to a frontend");
             }
             // After a full request, more books are waiting.
-            tokio::time::sleep(if news.len() < MAX_BOOKS { REQUEST_INTERVAL } else { REQUEST_INTERVAL / 5 }).await;
+            tokio::time::sleep(if is_full { REQUEST_INTERVAL / 5 } else { REQUEST_INTERVAL }).await;
         }
     }
 }

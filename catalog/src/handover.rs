@@ -24,14 +24,15 @@ use domain::{Problem, ProblemKind};
 use futures::future::join_all;
 use journal::ActorId;
 use parking_lot::Mutex;
-use serve::{CallError, Readiness};
+use peers::CallError;
+use serve::Readiness;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 use stock::command::Command;
 use tokio::time::sleep;
+use wire::calls::OfferHandover;
 use wire::handover::HandBack;
-use wire::paths;
 
 /// Pause before a handover. When a machine shuts down, the other catalog gets its own signal within this time, and declines.
 const SIGNAL_SPREAD: Duration = Duration::from_millis(150);
@@ -94,9 +95,9 @@ impl Handovers {
     async fn ask_peers(&self) -> Vec<(&Member, Result<Option<ActorId>, CallError>)> {
         let Peers { me, fleet, caller, .. } = &self.peers;
         // The peer has to catch up first. A stop must end within ten seconds, and asks twice.
-        let timeout = Duration::from_secs(2) + fleet.round_trip() * 4;
+        let caller = caller.with_timeout(Duration::from_secs(2) + fleet.round_trip() * 4);
         let ask = async |peer| {
-            let request = caller.post(peer, paths::STAND_IN, me.name.as_str(), timeout);
+            let request = caller.call(peer, &OfferHandover(me.name.to_string()));
             (peer, fleet.while_up(peer, request).await)
         };
         join_all(fleet.members().iter().map(ask)).await

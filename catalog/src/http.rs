@@ -29,8 +29,8 @@ use crate::seller::Seller;
 use crate::store::{CatalogTables, Store};
 use actix_web::web::{Data, ServiceConfig};
 use replica::{Exporter, Replica};
-use serve::endpoint::{self, Endpoint, classic, internal};
-use wire::paths;
+use serve::endpoint::{self, Endpoint, classic};
+use serve::handle;
 
 /// Maximum size of a request body with many books or sales: a full batch with room to spare.
 const BATCH_BYTES: usize = 8 << 20;
@@ -65,9 +65,9 @@ pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Syn
 /// All endpoints of a catalog replica. The router tries them in this order, so frequent ones come first.
 pub(crate) fn endpoints() -> Vec<Endpoint> {
     let frequent = vec![
-        internal(paths::READ_ITEMS).body_up_to(BATCH_BYTES).post(reads::read),
-        internal(paths::SEARCH).post(search::search),
-        internal(paths::SELL).body_up_to(BATCH_BYTES).post(sales::sell),
+        handle(reads::read).body_up_to(BATCH_BYTES),
+        handle(search::search),
+        handle(sales::sell).body_up_to(BATCH_BYTES),
     ];
     let journal = replica::endpoints::<CatalogTables>(&["/item/propagate", "/item/propagate/{id}"]);
     [frequent, journal, replica::export_endpoints(), books(), sales(), balances(), imports(), handovers(), operators()]
@@ -79,111 +79,102 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
 fn books() -> Vec<Endpoint> {
     vec![
         classic("/item").read(items::list),
-        classic(paths::ITEM).read(items::show).put(items::change_price_or_stock).operator(),
-        internal(paths::ENTER_BOOK).body_up_to(FORM_BYTES).post(book_form::enter).operator(),
-        internal(paths::EDIT_BOOK).body_up_to(FORM_BYTES).post(book_form::edit).operator(),
-        internal(paths::TOPICS).get(reads::topics),
-        internal(paths::BOOKS).get(reads::books),
-        internal(paths::STOCKED).get(reads::stocked),
-        internal(paths::IDS).get(reads::ids),
-        internal(paths::ID_RANGES).get(reads::id_ranges),
-        internal(paths::LAST_ID).get(reads::last_id),
-        internal(paths::LIST_BOOKS).post(listing::list),
-        internal(paths::PROMOTIONS).post(promotions::set).operator(),
-        internal(paths::SALE_LIMIT).post(promotions::limit),
-        internal(paths::PRIOR_PRICES).post(promotions::prior_prices),
-        internal(paths::FORMER_PROMOTIONS).post(promotions::former),
-        internal(paths::ARCHIVE_BOOKS).post(archive::archive).operator(),
-        internal(paths::SAMPLES).get(archive::count_samples),
-        internal(paths::NEWEST).get(reads::newest),
-        internal(paths::RELATED).get(reads::related),
-        internal(paths::HOLDERS).get(reads::holders),
-        internal(paths::READ_REACHABLE).post(reads::reachable),
-        internal(paths::READ_ISBNS).body_up_to(BATCH_BYTES).post(reads::by_isbn),
-        internal(paths::READ_OFFERS).post(reads::offers),
-        internal(paths::READ_CODES).post(reads::by_code),
-        internal(paths::READ_PRODUCTS).body_up_to(BATCH_BYTES).post(reads::by_product),
-        internal(paths::READ_HANDLES).post(reads::by_handle),
-        internal(paths::READ_SKUS).body_up_to(BATCH_BYTES).post(reads::by_sku),
-        internal(paths::FIND).get(reads::find),
-        internal(paths::COVER).get(covers::show),
-        internal(paths::ITEM_COVER)
-            .body_up_to(domain::Cover::MAX_BYTES)
-            .put(covers::put)
-            .operator()
-            .delete(covers::delete)
-            .operator(),
+        classic("/item/{id}").read(items::show).put(items::change_price_or_stock).operator(),
+        handle(book_form::enter).body_up_to(FORM_BYTES),
+        handle(book_form::edit).body_up_to(FORM_BYTES),
+        handle(imports::add_book),
+        handle(reads::topics),
+        handle(reads::books),
+        handle(reads::stocked),
+        handle(reads::ids),
+        handle(reads::id_ranges),
+        handle(reads::last_id),
+        handle(listing::list),
+        handle(promotions::set),
+        handle(promotions::limit),
+        handle(promotions::prior_prices),
+        handle(promotions::former),
+        handle(archive::archive),
+        handle(archive::count_samples),
+        handle(reads::newest),
+        handle(reads::related),
+        handle(reads::holders),
+        handle(reads::reachable),
+        handle(reads::by_isbn).body_up_to(BATCH_BYTES),
+        handle(reads::offers),
+        handle(reads::by_code),
+        handle(reads::by_product).body_up_to(BATCH_BYTES),
+        handle(reads::by_handle),
+        handle(reads::by_sku).body_up_to(BATCH_BYTES),
+        handle(reads::find),
+        handle(covers::show),
+        handle(covers::put).and(handle(covers::delete)).body_up_to(domain::Cover::MAX_BYTES),
     ]
 }
 
 fn sales() -> Vec<Endpoint> {
     vec![
-        internal(paths::SELL_PATIENTLY).post(sales::sell_patiently),
-        internal(paths::TRANSFERS).body_up_to(BATCH_BYTES).post(sales::transfers),
-        internal(paths::SALES).get(sales::list),
-        internal(paths::READ_SALES).body_up_to(BATCH_BYTES).post(sales::read),
-        internal(paths::ADVANCE_SALE).post(sales::advance_order),
-        internal(paths::WAITING_SALE).post(sales::update_waiting_order),
-        internal(paths::TAKE_STOCK).post(items::take_stock_here),
-        internal(paths::COUNT_SHELF).post(counts::count),
-        internal(paths::READ_BOOKED_COUNTS).body_up_to(BATCH_BYTES).post(counts::booked),
-        internal(paths::READ_REFERENCES).body_up_to(BATCH_BYTES).post(items::used_references),
-        internal(paths::READ_LAST_COUNTS).post(counts::last_counts),
-        internal(paths::READ_SHELVES).post(counts::shelves),
-        internal(paths::RECORD_PROMISE).post(counts::record_promise),
-        internal(paths::ADJUST_STOCK).post(items::adjust_here),
+        handle(sales::sell_patiently),
+        handle(sales::transfers).body_up_to(BATCH_BYTES),
+        handle(sales::list),
+        handle(sales::read).body_up_to(BATCH_BYTES),
+        handle(sales::advance_order),
+        handle(sales::update_waiting_order),
+        handle(items::take_stock_here),
+        handle(counts::count),
+        handle(counts::booked).body_up_to(BATCH_BYTES),
+        handle(items::used_references).body_up_to(BATCH_BYTES),
+        handle(counts::last_counts),
+        handle(counts::shelves),
+        handle(counts::record_promise),
+        handle(items::adjust_here),
     ]
 }
 
 fn balances() -> Vec<Endpoint> {
     vec![
-        internal(paths::CHANGE_BALANCES).body_up_to(BATCH_BYTES).post(balances::change),
-        internal(paths::READ_BALANCES).body_up_to(BATCH_BYTES).post(balances::read),
-        internal(paths::READ_GIFT_CARDS).post(balances::cards),
+        handle(balances::change).body_up_to(BATCH_BYTES),
+        handle(balances::read).body_up_to(BATCH_BYTES),
+        handle(balances::cards),
     ]
 }
 
 fn imports() -> Vec<Endpoint> {
     vec![
-        internal(paths::IMPORT_BOOKS).body_up_to(BATCH_BYTES).post(imports::import).operator(),
-        internal(paths::SUPPLIER_LIST)
-            .body_up_to(wire::supplier_list::SupplierList::MAX_BYTES)
-            .get(supplier_lists::read)
-            .put(supplier_lists::replace)
-            .operator(),
-        internal(paths::IMPORT_TURN).put(imports::turn).delete(imports::leave),
-        internal(paths::IMPORTS).get(imports::all).post(imports::open),
-        internal(paths::IMPORT_STATUS).get(imports::status),
-        internal(paths::IMPORT_BAD_ROWS).get(imports::bad_rows),
-        internal(paths::BEGIN_IMPORT).post(imports::begin),
-        internal(paths::REPEAT_IMPORT).post(imports::begin_again),
-        internal(paths::CANCEL_IMPORT).post(imports::cancel),
-        internal(paths::UNDO_IMPORT).post(imports::undo),
-        internal(paths::IMPORT_RECORD).body_up_to(BATCH_BYTES).put(imports::take_record_part).post(imports::record),
-        internal(paths::IMPORT_TAGS).get(imports::tags),
-        internal(paths::BEGIN_COVERS).post(imports::begin_covers),
-        internal(paths::NEXT_COVERS).post(imports::next_covers),
-        internal(paths::IMPORT_PARTS).body_up_to(wire::import::PART_BYTES).put(imports::take),
+        handle(imports::import).body_up_to(BATCH_BYTES),
+        handle(supplier_lists::read)
+            .and(handle(supplier_lists::replace))
+            .body_up_to(wire::supplier_list::SupplierList::MAX_BYTES),
+        handle(imports::turn).and(handle(imports::leave)),
+        handle(imports::all).and(handle(imports::open)),
+        handle(imports::status),
+        handle(imports::bad_rows),
+        handle(imports::begin),
+        handle(imports::begin_again),
+        handle(imports::cancel),
+        handle(imports::undo),
+        handle(imports::take_record_part).body_up_to(BATCH_BYTES),
+        handle(imports::record).body_up_to(BATCH_BYTES),
+        handle(imports::tags),
+        handle(imports::begin_covers),
+        handle(imports::next_covers),
+        handle(imports::take).body_up_to(wire::import::PART_BYTES),
     ]
 }
 
 fn handovers() -> Vec<Endpoint> {
-    vec![
-        internal(paths::STAND_IN).post(handover::stand_in),
-        internal(paths::HAND_BACK).post(handover::hand_back),
-        internal(paths::CLOSING).post(handover::closing),
-    ]
+    vec![handle(handover::stand_in), handle(handover::hand_back), handle(handover::closing)]
 }
 
 fn operators() -> Vec<Endpoint> {
     vec![
-        internal(paths::NOTE_CHANGE).post(changes::note).operator(),
-        internal(paths::READ_CHANGES).post(changes::read),
-        internal(paths::READ_WRITERS).post(changes::writers),
-        internal(paths::RETIRE).post(retirement::retire).operator(),
-        internal(paths::CURRENCY).post(currency::name),
-        internal(paths::DESK_CURRENCY).post(currency::choose),
-        internal(paths::RETIREMENT_TURN).get(retirement::turn),
-        internal(paths::STRANDED).get(retirement::stranded).operator(),
+        handle(changes::note),
+        handle(changes::read),
+        handle(changes::writers),
+        handle(retirement::retire),
+        handle(currency::name),
+        handle(currency::choose),
+        handle(retirement::turn),
+        handle(retirement::stranded),
     ]
 }

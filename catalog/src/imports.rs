@@ -31,10 +31,10 @@ mod ticket;
 mod turn;
 mod undo;
 
-pub(crate) use command_record::{CommandRecord, RecordFile};
+pub(crate) use command_record::{CommandRecord, RecordImport, UploadRecordPart};
 pub(crate) use file::CheckedFile;
 pub(crate) use follow_up::is_address;
-pub(crate) use importer::{Importer, Stopped};
+pub(crate) use importer::{ImportBooks, Importer, Stopped};
 pub(crate) use opening::settle_opening_stock;
 pub(crate) use parts::{BATCH, part};
 pub(crate) use plan::Plan;

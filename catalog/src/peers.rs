@@ -6,16 +6,20 @@ use config::{Member, ReplicaName};
 use domain::{ItemId, ProblemKind, timeouts};
 use futures::future::join_all;
 use journal::ActorId;
+use peers::stand_in::CatalogRouter;
+use peers::{CallError, Caller, Fleet};
 use placement::home;
 use replica::{CatchUpError, Links, ReadError, Replica};
-use serde::{Serialize, de::DeserializeOwned};
-use serve::stand_in::CatalogRouter;
-use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use stock::TransferRequest;
 use stock::command::TransferAnswer;
-use wire::paths;
+use wire::call::Call;
+
+wire::calls! {
+    /// Asks a peer to give units.
+    pub(crate) struct TransferUnits(Vec<TransferRequest>) -> Vec<TransferAnswer> = change("/internal/transfers").once();
+}
 
 /// A peer that lacks more entries than this is not waited for. It may have a full disk, and would hold up every batch of an import.
 const MAX_LAG: u64 = 10_000;
@@ -159,7 +163,7 @@ impl Peers {
         giver: &Member,
         requests: &[TransferRequest],
     ) -> Result<Vec<TransferAnswer>, CatchUpError> {
-        let answers: Result<Vec<TransferAnswer>, _> = self.post(giver, paths::TRANSFERS, requests).await;
+        let answers = self.call(giver, &TransferUnits(requests.to_vec())).await;
         if matches!(&answers, Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::HandedOver) {
             // Its journal names the catalog that has the units now.
             self.links.catch_up_with(giver).await?;
@@ -175,14 +179,10 @@ impl Peers {
     ///
     /// # Errors
     /// When it refuses, or is absent.
-    pub(crate) async fn post<B: Serialize + ?Sized, T: DeserializeOwned>(
-        &self,
-        to: &Member,
-        path: &str,
-        body: &B,
-    ) -> Result<T, CallError> {
+    pub(crate) async fn call<C: Call>(&self, to: &Member, message: &C) -> Result<C::Response, CallError> {
+        let caller = self.caller.with_timeout(timeouts::REQUEST);
         let absence = self.fleet.until_dispensable(&to.name, None, || self.fleet.is_absent(&to.name));
-        let answer = serve::fleet::abandon_when(to, absence, self.caller.post(to, path, body, timeouts::REQUEST)).await;
+        let answer = peers::fleet::abandon_when(to, absence, caller.call(to, message)).await;
         if let Err(error) = &answer {
             self.fleet.failed(&to.name, error);
         }

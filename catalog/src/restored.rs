@@ -3,9 +3,10 @@
 use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED};
 use ::serve::command_line::{Fatal, ReplicaConfig};
-use ::serve::{Caller, Readiness, clock};
+use ::serve::{Readiness, clock};
 use domain::note::Note;
 use domain::{Cause, ChangeKind, OrderNumber};
+use peers::Caller;
 use replica::{Replica, Setup, WriteError};
 use stock::command::Command;
 

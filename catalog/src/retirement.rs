@@ -32,7 +32,6 @@ use std::time::Duration;
 use tokio::sync::Mutex;
 use wire::evidence::one_for_each_order;
 use wire::handover::HandBack;
-use wire::paths;
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Maximum wait for another retirement at this replica: one call takes about two seconds.
@@ -112,7 +111,7 @@ impl Retirements {
         for (journal, stand_in) in &gone.stand_ins {
             let recall = HandBack { from: self.peers.me.name.to_string(), journals: [(*journal, *journal)].into() };
             match self.peers.peer(stand_in) {
-                Some(peer) => self.peers.caller.post(peer, paths::HAND_BACK, &recall, TURN).await?,
+                Some(peer) => self.peers.caller.call(peer, &recall).await?,
                 None => hand_back(&self.peers, &recall).await?,
             }
         }

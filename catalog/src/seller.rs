@@ -31,7 +31,7 @@ use std::time::{Duration, Instant};
 use stock::command::{Command, Lack, NotSold, TransferAnswer};
 use stock::peer_sales::{Ask, ForwardOutcome, Gathered, Gathering, PeerSaleStep, SaleWithPeers};
 use stock::{AdjustError, TransferMode};
-use wire::paths;
+use wire::calls::Sell;
 
 /// Maximum attempts of a stock change while units move between replicas.
 const TRIES: u32 = 6;
@@ -157,8 +157,7 @@ impl Seller {
         // If a silent peer got the sale, nobody could say what has become of it.
         let member = self.peers.peer_by_actor(holder).await.filter(|member| !self.peers.fleet.is_down(&member.name));
         let Some(member) = member else { return (ForwardOutcome::Unsent, false) };
-        let sent: Result<Vec<Result<CommittedSale, Refused>>, _> =
-            self.peers.post(&member, paths::SELL, &[purchase]).await;
+        let sent = self.peers.call(&member, &Sell(vec![purchase.clone()])).await;
         let seen = self.peers.links.catch_up_unless_silent(&member).await.is_ok();
         let sent = match sent {
             Ok(mut answers) => answers

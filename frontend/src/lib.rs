@@ -15,4 +15,3 @@ pub use cli::{execute, run};
 pub use desk_system::DEMO_SIGN_IN_PATH;
 pub use settings::{SETTINGS_KEY, ShopSettings, stored_backup_key, stored_offsite_setting};
 pub use start::endpoints;
-pub use storefront::api::{INVITATION_PATH, SAMPLE_SHOP_PATH};

@@ -10,13 +10,12 @@ use desk_system::{Demo, System};
 use membership::{Membership, View};
 use operations::{Config, Operations};
 use payments::stripe::StripeApi;
+use peers::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::disk::DiskProbe;
 use serve::endpoint::{self, Endpoint, Listed};
 use serve::server::Bound;
-use serve::{
-    Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, SharedAddresses, ShopUrl, clock, task,
-};
+use serve::{Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, SharedAddresses, ShopUrl, clock, task};
 use shop::people::accounts::invitation;
 use shop::{Shop, ShopConfig};
 use std::fs;

@@ -13,21 +13,21 @@
 
 use config::{Member, ReplicaName};
 use domain::sale::{CommittedSale, Purchase, Refused};
-use domain::timeouts::{self, Patience};
+use domain::timeouts::Patience;
 use domain::{OrderId, Problem, ProblemKind, RecordedSale};
-use order_rules::Pace;
 use order_rules::selling::{Selling, SellingStep, Wait};
-use order_rules::{PurchaseRequests, Unanswered};
+use order_rules::{Pace, PurchaseRequests, Unanswered};
+use peers::fleet::abandon_when;
+use peers::stand_in::CatalogRouter;
+use peers::{Attempts, BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use placement::home::Homes;
-use serde::Serialize;
-use serve::fleet::abandon_when;
+use serve::expiry;
 use serve::purchase_log::{PurchaseLog, TARGET};
-use serve::stand_in::CatalogRouter;
-use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, expiry};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
-use wire::paths;
+use wire::call::Call;
+use wire::calls::{Sell, SellPatiently};
 use wire::readiness::CatalogContact;
 
 /// The catalog replicas. Cheap to clone.
@@ -44,9 +44,8 @@ pub(crate) struct Catalogs {
 
 impl Catalogs {
     pub(crate) fn new(caller: Caller, members: Vec<Member>, homes: Homes) -> Self {
-        let limits = BatchLimits { deadline: timeouts::PURCHASE, ..BatchLimits::default() };
         let queue = |member: &Member| {
-            (member.name.clone(), BatchQueue::new(caller.clone(), member.clone(), paths::SELL, limits))
+            (member.name.clone(), BatchQueue::new(caller.clone(), member.clone(), Sell, BatchLimits::default()))
         };
         let queues = members.iter().map(queue).collect();
         let router = CatalogRouter::new(&caller, &members);
@@ -149,18 +148,25 @@ impl Catalogs {
     ///
     /// # Errors
     /// The refusal of the deciding catalog, or that it does not answer.
-    pub(crate) async fn advance_order(&self, path: &str, request: &impl Serialize) -> Result<RecordedSale, Problem> {
-        self.router.retry(|| self.ask_each_to_advance(path, request)).await
+    pub(crate) async fn advance_order(
+        &self,
+        request: &impl Call<Response = RecordedSale>,
+    ) -> Result<RecordedSale, Problem> {
+        self.router.retry(|| self.ask_each_to_advance(request)).await
     }
 
-    async fn ask_each_to_advance(&self, path: &str, request: &impl Serialize) -> Result<RecordedSale, Problem> {
+    async fn ask_each_to_advance<C: Call<Response = RecordedSale>>(
+        &self,
+        request: &C,
+    ) -> Result<RecordedSale, Problem> {
+        let mut attempts = Attempts::new(C::ROUTE.effect);
         let mut last_error = Problem::definite(
             ProblemKind::SellerUnavailable,
             "no catalog replica is responding; try again in a moment",
         );
-        let mut failure = None;
+        let mut fault = None;
         for catalog in self.fleet.ready() {
-            match self.caller.post(&catalog, path, request, timeouts::REQUEST).await {
+            match self.caller.call(&catalog, request).await {
                 Ok(recorded) => return Ok(recorded),
                 Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::DecidedElsewhere => {
                     let detail = format!("{}; it is not responding, so try again when it is up", problem.detail);
@@ -169,19 +175,21 @@ impl Catalogs {
                 // This catalog has not yet received the sale or its release. Try the next one.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => (),
                 // This catalog has a fault, such as a full disk. That doesn't matter if another catalog sold the order.
-                Err(CallError::Refused { problem, .. }) if problem.status >= 500 => failure = Some(*problem),
-                Err(CallError::Refused { problem, .. }) => return Err(*problem),
+                Err(CallError::Refused { problem, .. }) if problem.status >= 500 => {
+                    fault = Some(attempts.record(*problem));
+                }
+                Err(CallError::Refused { problem, .. }) => return Err(attempts.record(*problem)),
                 Err(error) => {
                     self.fleet.failed(&catalog.name, &error);
                     tracing::warn!(catalog = %catalog.name, %error, "a catalog replica did not respond to an order update");
                     let detail = format!("{} did not respond; check the order again in a moment", catalog.name);
-                    last_error =
-                        Problem { definite: error.definite(), ..Problem::uncertain(ProblemKind::NoAnswer, detail) };
+                    let problem = Problem::uncertain(ProblemKind::NoAnswer, detail);
+                    last_error = attempts.record(Problem { definite: error.definite(), ..problem });
                 }
             }
         }
-        // A catalog that did not answer may have taken the step, which matters more than the failure of another.
-        Err(failure.filter(|_| last_error.definite).unwrap_or(last_error))
+        // A catalog that did not answer may have taken the step, which matters more than the fault of another.
+        Err(attempts.record(fault.filter(|_| last_error.definite).unwrap_or(last_error)))
     }
 
     /// Sends the purchase to one catalog. The outer error is a failed call, and the inner error is the catalog's
@@ -203,7 +211,7 @@ impl Catalogs {
         let answer = if let (Pace::Quick, Some(queue)) = (pace, self.queues.get(&catalog.name)) {
             queue.ask_until(purchase, give_up(Patience::Request)).await
         } else {
-            let call = self.caller.post(catalog, paths::SELL_PATIENTLY, &purchase, timeouts::PURCHASE);
+            let call = self.caller.call(catalog, &SellPatiently(purchase));
             abandon_when(catalog, give_up(Patience::PatientSale), call).await
         };
         match &answer {
@@ -234,10 +242,13 @@ impl Catalogs {
 mod tests {
     use super::*;
     use config::Secrets;
+    use domain::fulfilment::{AdvanceOrder, Fulfilment};
     use domain::sale::Basket;
-    use domain::{Buyer, ItemId, Quantity};
+    use domain::{Buyer, ItemId, OperatorName, Quantity};
+    use serve::version::{self, VERSION};
     use std::assert_matches;
-    use std::net::TcpListener;
+    use std::io::{self, Read as _, Write as _};
+    use std::net::{Shutdown, TcpListener};
     use std::time::Duration;
 
     /// A catalog that accepts connections, but never answers.
@@ -251,13 +262,50 @@ mod tests {
         )
     }
 
-    #[tokio::test]
-    async fn a_sale_waits_for_hanging_catalogs_until_its_deadline() {
+    /// A catalog that sends this response to every request, and closes the connection.
+    fn fake_catalog(name: &str, response: String) -> Member {
+        let (member, listener) = hanging_catalog(name);
+        std::thread::spawn(move || {
+            for mut stream in listener.incoming().flatten() {
+                drop(stream.read(&mut [0; 4096]));
+                drop(stream.write_all(response.as_bytes()));
+                drop(stream.shutdown(Shutdown::Write));
+                drop(io::copy(&mut stream, &mut io::sink()));
+            }
+        });
+        member
+    }
+
+    fn client(members: Vec<Member>) -> Catalogs {
         let directory = tempfile::tempdir().expect("a directory");
         let secrets = Secrets::open(directory.path()).expect("new secrets");
-        let caller = Caller::new(&secrets, &"orderA".parse().expect("a name"));
+        Catalogs::new(Caller::new(&secrets, &"orderA".parse().expect("a name")), members, Homes::Spread)
+    }
+
+    #[tokio::test]
+    async fn a_refusal_after_a_lost_response_is_not_definite() {
+        for kind in [ProblemKind::DecidedElsewhere, ProblemKind::StepNotAllowed] {
+            let refusal = Problem::definite(kind.clone(), "no");
+            let body = serde_json::to_string(&refusal).expect("JSON");
+            let response = format!("HTTP/1.1 {} No\r\n{}: {VERSION}\r\n\r\n{body}", refusal.status, version::HEADER);
+            // No probe has ended when the step is sent, so both catalogs are asked.
+            let catalogs = client(vec![fake_catalog("catalogA", String::new()), fake_catalog("catalogB", response)]);
+            let cancellation = AdvanceOrder {
+                order: OrderId(uuid::Uuid::from_u128(1)),
+                from: Fulfilment::Placed,
+                to: Fulfilment::Cancelled,
+                by: OperatorName::default(),
+                lines: Vec::new(),
+            };
+            let problem = catalogs.advance_order(&cancellation).await.expect_err("no catalog has confirmed it");
+            assert_eq!((problem.kind, problem.definite), (kind, false));
+        }
+    }
+
+    #[tokio::test]
+    async fn a_sale_waits_for_hanging_catalogs_until_its_deadline() {
         let (members, _listeners): (Vec<_>, Vec<_>) = ["catalogA", "catalogB"].into_iter().map(hanging_catalog).unzip();
-        let catalogs = Catalogs::new(caller, members, Homes::Spread);
+        let catalogs = client(members);
         let basket = Basket::single(ItemId(1), Quantity::ONE);
         let purchase = Purchase::new(OrderId(uuid::Uuid::from_u128(1)), Buyer::default(), basket);
         let deadline = Instant::now() + Duration::from_millis(2500);

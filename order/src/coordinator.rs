@@ -292,10 +292,11 @@ mod tests {
     use config::Tier;
     use domain::sale::Basket;
     use domain::{Buyer, Quantity};
+    use peers::{Caller, Fleet};
     use placement::home::Homes;
     use replica::Setup;
+    use serve::Readiness;
     use serve::command_line::ShopArgs;
-    use serve::{Caller, Fleet, Readiness};
     use std::path::Path;
 
     /// Starts a replica that has no peers and no catalogs.

@@ -6,11 +6,11 @@
 use config::Member;
 use domain::customer::SealedCustomer;
 use futures::future::join_all;
-use serve::{BatchLimits, BatchQueue, Caller};
+use order_rules::calls::StoreCustomers;
+use peers::{BatchLimits, BatchQueue, Caller};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use wire::paths;
 
 /// A queue to each peer, by its name. Cheap to clone.
 #[derive(Clone)]
@@ -19,7 +19,7 @@ pub(crate) struct CustomerCopies(Arc<BTreeMap<String, BatchQueue<SealedCustomer,
 impl CustomerCopies {
     pub(crate) fn new(caller: &Caller, peers: &[Member]) -> Self {
         let queue =
-            |peer: &Member| BatchQueue::new(caller.clone(), peer.clone(), paths::CUSTOMERS, BatchLimits::default());
+            |peer: &Member| BatchQueue::new(caller.clone(), peer.clone(), StoreCustomers, BatchLimits::default());
         Self(Arc::new(peers.iter().map(|peer| (peer.name.to_string(), queue(peer))).collect()))
     }
 

@@ -16,9 +16,9 @@ use crate::tasks::Tasks;
 use actix_web::web::{Data, ServiceConfig};
 use config::Secrets;
 use replica::{Exporter, Replica};
-use serve::endpoint::{self, Endpoint, classic, internal};
+use serve::endpoint::{self, Endpoint, classic};
+use serve::handle;
 use uuid::Uuid;
-use wire::paths;
 
 /// Maximum size of a request body with many purchases: a full batch with room to spare.
 const BATCH_BYTES: usize = 32 << 20;
@@ -63,28 +63,29 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         classic("/orders").read(orders::list).own_machine(),
         classic("/orders/{id}").read(orders::show).own_machine(),
         classic("/buy/{item_id}").get(buy::buy).operator().post(buy::buy).operator(),
-        internal(paths::BUY).body_up_to(BATCH_BYTES).post(purchases::buy),
-        internal(paths::BUY_PATIENTLY).post(purchases::buy_patiently),
-        internal(paths::ORDERS_OF_BUYER).post(orders::of_buyer),
-        internal(paths::ORDERS_BY_ID).post(orders::by_id),
-        internal(paths::RECEIPT).get(orders::receipt),
-        internal(paths::ORDER_EVENT).body_up_to(EVENT_BYTES).post(events::record_event),
-        internal(paths::ORDER_LAPSE).post(events::lapse),
-        internal(paths::LEASE_TASKS).post(events::lease),
-        internal(paths::TRADE_SO_FAR).post(events::trade_so_far),
-        internal(paths::LEASE_MAILS).post(mails::lease),
-        internal(paths::CHANGE_MAIL_LEASES).post(mails::change_leases),
-        internal(paths::TASK_ORDERS).post(events::task_orders),
-        internal(paths::ORDER_EVENTS).body_up_to(EVENT_BYTES).post(events::record_events),
-        internal(paths::REPORT).post(events::report),
-        internal(paths::CUSTOMERS).body_up_to(BATCH_BYTES).post(customers::keep),
-        internal(paths::FETCH_CUSTOMERS).post(customers::fetch),
-        internal(paths::CUSTOMER).get(customers::show),
-        internal(paths::ORDER_STEP).post(orders::advance_order),
-        internal(paths::ORDER_WAITING).post(orders::update_waiting_order),
-        internal(paths::EVIDENCE_SALES).post(evidence::sales),
-        internal(paths::REOPEN_ACTOR).post(evidence::reopen),
-        internal(paths::EVIDENCE).get(evidence::highest),
+        handle(purchases::buy).body_up_to(BATCH_BYTES),
+        handle(purchases::buy_patiently),
+        handle(orders::of_buyer),
+        handle(orders::by_id),
+        handle(events::record_event).body_up_to(EVENT_BYTES),
+        handle(events::lapse),
+        handle(events::lease),
+        handle(events::trade_so_far),
+        handle(mails::lease),
+        handle(mails::change_leases),
+        handle(events::task_orders),
+        handle(events::record_events).body_up_to(EVENT_BYTES),
+        handle(events::report),
+        handle(customers::keep).body_up_to(BATCH_BYTES),
+        handle(customers::fetch),
+        handle(customers::show),
+        handle(orders::advance_order),
+        handle(orders::update_waiting_order),
+        handle(evidence::sales),
+        handle(evidence::reopen),
+        handle(evidence::highest),
+        // After the other paths below `/internal/orders`, which its parameter would match.
+        handle(orders::receipt),
     ];
     let journal = replica::endpoints::<OrderTables>(&["/update"]);
     journal.into_iter().chain(orders).chain(listing_endpoints()).chain(replica::export_endpoints()).collect()
@@ -93,16 +94,16 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
 /// The lists, searches and sums of the desk.
 fn listing_endpoints() -> Vec<Endpoint> {
     vec![
-        internal(paths::ORDER_HEADS).post(listing::heads),
-        internal(paths::LIST_ORDERS).post(listing::list),
-        internal(paths::COUNT_ORDERS).post(listing::counts),
-        internal(paths::DEMAND).post(listing::demand),
-        internal(paths::SEARCH_ORDERS).post(listing::search),
-        internal(paths::CHANGED_ORDERS).post(listing::changes),
-        internal(paths::DAILY_SALES).post(listing::daily_sales),
-        internal(paths::DELIVERED_SALES).post(listing::delivered_sales),
-        internal(paths::TOP_SELLERS).post(listing::top_sellers),
-        internal(paths::UNINDEXED_CUSTOMERS).post(listing::unindexed),
-        internal(paths::INDEX_CUSTOMERS).body_up_to(BATCH_BYTES).post(listing::index),
+        handle(listing::heads),
+        handle(listing::list),
+        handle(listing::counts),
+        handle(listing::demand),
+        handle(listing::search),
+        handle(listing::changes),
+        handle(listing::daily_sales),
+        handle(listing::delivered_sales),
+        handle(listing::top_sellers),
+        handle(listing::unindexed),
+        handle(listing::index).body_up_to(BATCH_BYTES),
     ]
 }

@@ -4,10 +4,10 @@
 
 use crate::coordinator::Coordinator;
 use domain::customer::{CustomerId, SealedCustomer};
-use domain::timeouts;
 use order_rules::Command;
+use order_rules::calls::ReadCustomer;
 use std::time::{Duration, Instant};
-use wire::paths;
+use wire::call::Blob;
 
 /// Missing customer records per read.
 const PART: u32 = 64;
@@ -58,9 +58,8 @@ pub(crate) async fn fetch(coordinator: &Coordinator) -> Result<(), String> {
 
 async fn ask_peers(coordinator: &Coordinator, id: CustomerId) -> Option<Vec<u8>> {
     for peer in coordinator.links.ready_peers() {
-        let answer = coordinator.catalogs.caller().get_bytes(&peer, &paths::customer(id), timeouts::REQUEST).await;
-        match answer {
-            Ok(sealed) => return Some(sealed),
+        match coordinator.catalogs.caller().call(&peer, &ReadCustomer { id }).await {
+            Ok(Blob(sealed)) => return Some(sealed),
             Err(error) => tracing::debug!(%id, %error, "can't fetch a customer's data from a peer"),
         }
     }

@@ -8,7 +8,6 @@ use domain::waiting::WaitingAction;
 use domain::{OperatorName, Problem, ProblemKind};
 use order_rules::step_obstacle::{Prohibition, prohibition};
 use order_rules::{StoredOrder, waiting};
-use wire::paths;
 
 impl Coordinator {
     /// Advances an order: the catalog that sold it decides. The step is stored here and copied to the peers.
@@ -29,7 +28,7 @@ impl Coordinator {
         }
         let order = stored.order.id;
         let request = AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines };
-        self.store_step(self.catalogs.advance_order(paths::ADVANCE_SALE, &request).await?).await
+        self.store_step(self.catalogs.advance_order(&request).await?).await
     }
 
     /// Like [`Self::advance_order`], for a waiting order. The returned order shows how far the action got.
@@ -40,7 +39,7 @@ impl Coordinator {
         by: OperatorName,
     ) -> Result<Order, Problem> {
         let Some(request) = waiting::request(&stored, action, by) else { return Ok(stored.order) };
-        let step = async { self.store_step(self.catalogs.advance_order(paths::WAITING_SALE, &request).await?).await };
+        let step = async { self.store_step(self.catalogs.advance_order(&request).await?).await };
         // A release promises copies as a sale does, so evidence has to wait for it too.
         Ok(self.locks.run_locked(request.order, step).await?.order)
     }

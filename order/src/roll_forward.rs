@@ -6,16 +6,14 @@
 
 use crate::coordinator::Coordinator;
 use config::{Member, ReplicaName};
-use domain::RecordedSale;
 use domain::sale::ListedSale;
-use domain::timeouts;
 use journal::ActorId;
 use order_rules::Command;
 use order_rules::comparison::{Comparison, is_complete, missing};
-use replica::HeadsReport;
-use serve::CallError;
+use peers::CallError;
+use replica::ReadHeads;
 use std::time::Duration;
-use wire::paths;
+use wire::calls::{ListSales, ReadSales};
 
 /// Time between two rounds.
 const EVERY: Duration = Duration::from_secs(1);
@@ -43,15 +41,14 @@ async fn compare_and_list_sales(
     catalog: &Member,
 ) -> Result<(), CallError> {
     let caller = coordinator.catalogs.caller();
-    let heads: HeadsReport = caller.get(catalog, paths::JOURNAL_HEADS, timeouts::REQUEST).await?;
+    let heads = caller.call(catalog, &ReadHeads).await?;
     coordinator.closed_actors.apply_retirements(&heads.held.retired).await;
     for (actor, head) in heads.held.heads {
         let listed = comparison.due(&catalog.name, actor);
         let retired = heads.held.retired.contains_key(&actor);
         compare(comparison, coordinator, catalog, (actor, retired), &listed).await?;
         if let Some(after) = comparison.list_after(actor, head.seq) {
-            let path = format!("{}?actor={actor}&after={after}", paths::SALES);
-            comparison.list(&catalog.name, actor, caller.get(catalog, &path, timeouts::REQUEST).await?);
+            comparison.list(&catalog.name, actor, caller.call(catalog, &ListSales { actor, after }).await?);
         }
     }
     Ok(())
@@ -69,8 +66,7 @@ async fn compare(
     let (first, last) = (first.seq, last.seq);
     let Ok(seen) = coordinator.store.sales_between(actor, first, last).await else { return Ok(()) };
     for orders in missing(listed, &seen).chunks(MAX) {
-        let sales: Vec<RecordedSale> =
-            coordinator.catalogs.caller().post(catalog, paths::READ_SALES, orders, timeouts::REQUEST).await?;
+        let sales = coordinator.catalogs.caller().call(catalog, &ReadSales(orders.to_vec())).await?;
         let complete = is_complete(orders, &sales);
         let placed = sales.into_iter().map(|recorded| coordinator.store_order(recorded, false));
         let placed = futures::future::join_all(placed).await;

@@ -247,7 +247,7 @@ impl Cluster {
     /// Stops all replicas, each tier before the tiers that it calls. Like the launcher, it tells the catalogs not to hand over.
     pub async fn closes(&self) {
         for name in self.running(Tier::Catalog) {
-            Answer::to(self.operator().as_replica(Method::POST, &name, wire::paths::CLOSING)).await;
+            Answer::to(self.operator().as_replica(Method::POST, &name, "/internal/handover/closing")).await;
         }
         for tier in Tier::START_ORDER.into_iter().rev() {
             for name in self.running(tier) {

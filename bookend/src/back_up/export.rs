@@ -16,9 +16,10 @@ use backup::{Header, Part, Record, Row, ShopFiles};
 use config::{Member, MembershipSetting, ReplicaName, Roster, Secrets, Tier};
 use journal::{ActorId, Head, Heads, Run};
 use membership::Membership;
+use peers::Caller;
 use replica::{ChangesQuery, DataPlace, EntriesQuery, Kind, Overview, OverviewQuery, RowChange, RowsQuery};
+use serve::clock;
 use serve::command_line::Fatal;
-use serve::{Caller, clock};
 use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
 use tokio::runtime::Handle;
@@ -92,7 +93,7 @@ impl Sources {
             let mut sources = Vec::new();
             for member in &members {
                 let source = open_source(shop, roster, secrets, kind, member, probe_timeout);
-                match source.and_then(|source| source.query(&OverviewQuery {}).map(|overview| (source, overview))) {
+                match source.and_then(|source| source.query(&OverviewQuery).map(|overview| (source, overview))) {
                     Ok(source) => sources.push(source),
                     Err(error) if members.len() == 1 => return Err(error),
                     Err(error) => {

@@ -1,14 +1,13 @@
 //! One place from which a backup reads: a replica's file on this machine, PostgreSQL, or a running replica elsewhere.
 
 use config::{Member, ReplicaName};
+use peers::Caller;
 use replica::{DataPlace, ExportQuery, Kind, OfflineReader};
-use serve::Caller;
 use serve::command_line::Fatal;
+use serve::health::ReadHealth;
 use std::time::Duration;
 use tokio::runtime::Handle;
 
-/// Maximum time for one page, also from a busy replica over a slow line.
-const TIMEOUT: Duration = Duration::from_mins(1);
 /// Attempts for one page. A replica that crashed is back within a second.
 const MAX_ATTEMPTS: u32 = 4;
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -41,22 +40,24 @@ impl Source {
         caller: &Caller,
         probe_timeout: Duration,
     ) -> Result<Self, Fatal> {
-        let probe = caller.get_bytes(member, "/healthz", probe_timeout);
-        Handle::current().block_on(probe).map_err(|error| Fatal::Failed(error.to_string()))?;
+        let prober = caller.with_timeout(probe_timeout);
+        Handle::current()
+            .block_on(prober.call(member, &ReadHealth))
+            .map_err(|error| Fatal::Failed(error.to_string()))?;
         let caller = caller.clone().with_answers_up_to(MAX_PAGE_BYTES);
         Ok(Self { name: member.name.clone(), kind, access: Access::Remote(caller, member.clone()) })
     }
 
-    pub(super) fn query<Q: ExportQuery>(&self, query: &Q) -> Result<Q::Reply, Fatal> {
+    pub(super) fn query<Q: ExportQuery>(&self, query: &Q) -> Result<Q::Response, Fatal> {
         let mut attempt = 1;
         loop {
             let reply = match &self.access {
                 Access::Direct(reader) => {
                     reader.snapshot(|data| query.run(self.kind, data)).map_err(|error| error.to_string())
                 }
-                Access::Remote(caller, member) => Handle::current()
-                    .block_on(caller.post(member, Q::PATH, query, TIMEOUT))
-                    .map_err(|error| error.to_string()),
+                Access::Remote(caller, member) => {
+                    Handle::current().block_on(caller.call(member, query)).map_err(|error| error.to_string())
+                }
             };
             match reply {
                 Ok(reply) => return Ok(reply),

@@ -2,11 +2,12 @@
 
 use super::change::Change;
 use super::map::{invalid_layout, map, moves, print_moves};
-use super::replicas::{CartReplicas, TIMEOUT};
+use super::replicas::CartReplicas;
 use anstream::{eprintln, println};
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::time::{Duration, Instant};
-use wire::cart::{BucketCounts, LayoutReport, Places};
+use wire::calls::ChangeLayout;
+use wire::cart::{BucketCounts, Places};
 
 /// Time between two polls of the change's progress.
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -26,7 +27,7 @@ pub(super) async fn layout(configs: &[ReplicaConfig], change: &Change, dry_run: 
     }
     print_moves(&moves(layouts.now(), planned.latest())?, "will move");
     let before = replicas.bucket_counts().await;
-    let report: Result<LayoutReport, _> = replicas.caller.put(source, "/layout", &request, TIMEOUT).await;
+    let report = replicas.caller.call(source, &ChangeLayout(request)).await;
     let version = report.map_err(|error| Fatal::Failed(error.to_string()))?.layouts.latest().version;
     wait_until_settled(&replicas, version).await?;
     let places = Places::under(&replicas.layouts().await?.0).map_err(invalid_layout)?;

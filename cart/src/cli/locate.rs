@@ -1,7 +1,7 @@
 //! `cart where`: shows the holders of an object, or where a CRUSH map places numbers.
 
 use super::map::invalid_layout;
-use super::replicas::{CartReplicas, TIMEOUT};
+use super::replicas::CartReplicas;
 use anstream::println;
 use config::Member;
 use futures::future::join_all;
@@ -11,8 +11,8 @@ use std::fs;
 use std::io::{BufWriter, Write as _};
 use std::path::Path;
 use std::str::FromStr;
+use wire::calls::ReadObjects;
 use wire::cart::{Digest, Key, Places, ReadReply, ReadRequest};
-use wire::paths;
 
 /// An inclusive range of numbers.
 #[derive(Clone, Copy, Debug)]
@@ -68,8 +68,8 @@ pub(super) async fn print_holders(configs: &[ReplicaConfig], key: &Key) -> Resul
 
 /// Returns the replica's name and a description of its copy of the object.
 async fn describe_copy<'a>(replicas: &CartReplicas<'_>, member: &'a Member, key: &Key) -> (&'a str, String) {
-    let requests = [ReadRequest { key: key.clone(), epoch: None }];
-    let answer: Result<Vec<ReadReply>, _> = replicas.caller.post(member, paths::READ_OBJECTS, &requests, TIMEOUT).await;
+    let request = ReadObjects(vec![ReadRequest { key: key.clone(), epoch: None }]);
+    let answer = replicas.caller.call(member, &request).await;
     let description = match answer.map(|replies| replies.into_iter().next()) {
         Ok(Some(ReadReply::Copy { object: Some(object), counts })) => {
             let digest = Digest(object.digest()).to_string();

@@ -2,13 +2,10 @@
 
 use config::Member;
 use futures::future::join_all;
+use peers::{CallError, Caller};
 use serve::command_line::{Fatal, ReplicaConfig};
-use serve::{CallError, Caller};
-use std::time::Duration;
-use wire::cart::{BucketCounts, LayoutReport, Layouts};
-
-/// Maximum time for a replica's answer.
-pub(super) const TIMEOUT: Duration = Duration::from_secs(5);
+use wire::calls::{CountObjects, ReadLayout};
+use wire::cart::{BucketCounts, Layouts};
 
 /// All cart replicas in env.cfg.
 pub(super) struct CartReplicas<'a> {
@@ -25,7 +22,7 @@ impl<'a> CartReplicas<'a> {
 
     /// Returns the latest layouts that any answering replica knows, and that replica.
     pub(super) async fn layouts(&self) -> Result<(Layouts, &'a Member), Fatal> {
-        let requests = self.members.iter().map(|member| self.caller.get::<LayoutReport>(member, "/layout", TIMEOUT));
+        let requests = self.members.iter().map(|member| self.caller.call(member, &ReadLayout));
         let answers = join_all(requests).await;
         let errors: Vec<String> =
             answers.iter().filter_map(|answer| answer.as_ref().err()).map(CallError::to_string).collect();
@@ -39,7 +36,7 @@ impl<'a> CartReplicas<'a> {
     /// The objects per bucket of each replica, by name; `None` if it did not answer.
     pub(super) async fn bucket_counts(&self) -> Vec<(&'a str, Option<BucketCounts>)> {
         let requests = self.members.iter().map(async |member| {
-            let counts = self.caller.get(member, "/layout/objects", TIMEOUT).await;
+            let counts = self.caller.call(member, &CountObjects).await;
             (member.name.as_str(), counts.ok())
         });
         join_all(requests).await

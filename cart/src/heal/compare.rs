@@ -6,11 +6,10 @@
 use super::{HealError, PORTION, Peers, layouts, merges};
 use crate::digests;
 use config::Member;
-use domain::timeouts;
 use quorum::lacking;
 use std::time::Duration;
-use wire::cart::{BucketDigests, Merged, ObjectDigests, ReadReply, ReadRequest};
-use wire::paths;
+use wire::calls::{CompareBuckets, ReadObjectDigests, ReadObjects};
+use wire::cart::{Merged, ReadReply, ReadRequest};
 
 /// Time between two comparisons.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -44,8 +43,8 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
     let app = &peers.app;
     let shared = |bucket| layout_status.places().share(bucket, app.me.name.as_str(), with.name.as_str());
     let mine = app.objects.digests().select(shared);
-    let path = format!("{}?with={}&root={}", paths::BUCKET_DIGESTS, app.me.name, digests::root(&mine));
-    let theirs: BucketDigests = peers.caller.get(with, &path, timeouts::REQUEST).await?;
+    let query = CompareBuckets { with: app.me.name.to_string(), root: digests::root(&mine) };
+    let theirs = peers.caller.call(with, &query).await?;
     let mut fetched = 0;
     for bucket in lacking(&mine, &theirs) {
         if shared(bucket) {
@@ -57,12 +56,12 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
 }
 
 async fn fetch_bucket(peers: &Peers, with: &Member, bucket: u16) -> Result<usize, HealError> {
-    let theirs: ObjectDigests = peers.caller.get(with, &paths::object_digests(bucket), timeouts::REQUEST).await?;
+    let theirs = peers.caller.call(with, &ReadObjectDigests { bucket }).await?;
     let mine = peers.app.objects.bucket(bucket).await?;
     let missing_keys = lacking(&mine, &theirs);
     for keys in missing_keys.chunks(PORTION) {
         let asks: Vec<ReadRequest> = keys.iter().map(|key| ReadRequest { key: key.clone(), epoch: None }).collect();
-        let had: Vec<ReadReply> = peers.caller.post(with, paths::READ_OBJECTS, &asks, timeouts::REQUEST).await?;
+        let had = peers.caller.call(with, &ReadObjects(asks)).await?;
         let found = had.into_iter().map(|had| match had {
             ReadReply::Copy { object, .. } => object,
             // Replicas send no epoch, so they never get this answer.

@@ -9,12 +9,11 @@
 
 use super::{HealError, PORTION, Peers};
 use crate::layout_status::LayoutStatus;
-use domain::timeouts;
 use futures::future::try_join_all;
 use serve::clock;
 use std::time::Duration;
+use wire::calls::{ForgetObjects, ReadObjects};
 use wire::cart::{DeleteRequest, Digest, Key, Places, ReadReply, ReadRequest};
-use wire::paths;
 
 /// Maximum time between two rounds.
 const MAX_INTERVAL: Duration = Duration::from_secs(30);
@@ -48,13 +47,10 @@ async fn forget_once(peers: &Peers, layout_status: &LayoutStatus, after: Duratio
     let mine: Vec<DeleteRequest> = empty.into_iter().filter(|forget| is_mine(&forget.key)).collect();
     let mut forgotten = 0;
     for candidates in mine.chunks(PORTION) {
-        let confirmed = confirmed(peers, layout_status, candidates).await?;
-        forgotten += confirmed.len();
-        let others = peers.fleet.members().iter();
-        let calls =
-            others.map(|to| peers.caller.post::<_, ()>(to, paths::FORGET_OBJECTS, &confirmed, timeouts::REQUEST));
-        try_join_all(calls).await?;
-        peers.app.objects.forget(confirmed, None).await?;
+        let request = ForgetObjects(confirmed(peers, layout_status, candidates).await?);
+        forgotten += request.0.len();
+        try_join_all(peers.fleet.members().iter().map(|to| peers.caller.call(to, &request))).await?;
+        peers.app.objects.forget(request.0, None).await?;
     }
     Ok(forgotten)
 }
@@ -65,13 +61,10 @@ async fn confirmed(
     layout_status: &LayoutStatus,
     candidates: &[DeleteRequest],
 ) -> Result<Vec<DeleteRequest>, HealError> {
-    let asks: Vec<ReadRequest> =
-        candidates.iter().map(|forget| ReadRequest { key: forget.key.clone(), epoch: None }).collect();
+    let query =
+        ReadObjects(candidates.iter().map(|forget| ReadRequest { key: forget.key.clone(), epoch: None }).collect());
     let others = peers.fleet.members();
-    let calls = others
-        .iter()
-        .map(|other| peers.caller.post::<_, Vec<ReadReply>>(other, paths::READ_OBJECTS, &asks, timeouts::REQUEST));
-    let answers = try_join_all(calls).await?;
+    let answers = try_join_all(others.iter().map(|other| peers.caller.call(other, &query))).await?;
     let agrees = |at: usize, forget: &DeleteRequest| {
         others.iter().zip(&answers).all(|(other, had)| match had.get(at) {
             Some(ReadReply::Copy { object: Some(object), .. }) => Digest(object.digest()) == forget.digest,

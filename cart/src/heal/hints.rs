@@ -2,12 +2,11 @@
 
 use super::{HealError, PORTION, Peers};
 use config::ReplicaName;
-use domain::timeouts;
 use quorum::Due;
 use std::time::Duration;
 use tokio::task::JoinSet;
+use wire::calls::MergeObjects;
 use wire::cart::{Key, Merged, Places};
-use wire::paths;
 
 /// Time between two checks for replicas that are up again.
 const INTERVAL: Duration = Duration::from_millis(100);
@@ -43,9 +42,9 @@ pub(crate) async fn deliver(peers: Peers) {
 /// Sends the current states of these keys.
 async fn send(peers: &Peers, due: &Due<String, Key>) -> Result<(), HealError> {
     let Some(to) = peers.member(&due.to) else { return Ok(()) };
-    let merges = peers.states(due.keys.iter().map(|(key, _)| key.clone()).collect()).await?;
-    let answers: Vec<Merged> = peers.caller.post(to, paths::MERGE_OBJECTS, &merges, timeouts::REQUEST).await?;
-    for (merge, answer) in merges.iter().zip(&answers) {
+    let request = MergeObjects(peers.states(due.keys.iter().map(|(key, _)| key.clone()).collect()).await?);
+    let answers = peers.caller.call(to, &request).await?;
+    for (merge, answer) in request.0.iter().zip(&answers) {
         if let Merged::Refused(reason) = answer {
             let (kind, bucket) = (merge.key.kind(), Places::bucket_of(&merge.key));
             tracing::warn!(to = due.to, kind, bucket, why = reason, "the peer refused a hinted object");

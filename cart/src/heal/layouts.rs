@@ -6,16 +6,15 @@
 use super::{HealError, Peers};
 use crate::layout_status::{LayoutEvent, LayoutStatus};
 use config::{Member, ReplicaName};
-use domain::ProblemKind;
-use domain::timeouts;
+use domain::{ProblemKind, timeouts};
 use futures::future::join_all;
 use parking_lot::Mutex;
-use serve::{CallError, Readiness};
+use peers::CallError;
+use serve::Readiness;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 use wire::cart::{Epoch, Layout, LayoutDiff, LayoutKnowledge, Layouts};
-use wire::paths;
 
 /// Time between two checks of the progress, or of the other replicas for a layout.
 const INTERVAL: Duration = Duration::from_millis(200);
@@ -54,7 +53,7 @@ impl Compared {
 /// Exchanges the known layouts with another replica.
 async fn ask(peers: &Peers, with: &Member) -> Result<LayoutKnowledge, HealError> {
     let knowledge = peers.app.layout_knowledge(peers.app.objects.layout_status().as_deref());
-    Ok(peers.caller.post(with, paths::EXCHANGE_LAYOUTS, &knowledge, timeouts::REQUEST).await?)
+    Ok(peers.caller.call(with, &knowledge).await?)
 }
 
 /// Exchanges layouts, so that both replicas know the same ones. Returns `None` if neither knows any, otherwise also whether the

@@ -5,11 +5,10 @@
 
 use super::{HealError, PORTION, Peers};
 use crate::layout_status::LayoutStatus;
-use domain::timeouts;
 use futures::future::try_join_all;
 use std::time::Duration;
+use wire::calls::MergeObjects;
 use wire::cart::{DeleteRequest, Digest, Key, Merged};
-use wire::paths;
 
 /// Time between two rounds.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -40,14 +39,11 @@ async fn move_to_holders(peers: &Peers, layout_status: &LayoutStatus, bucket: u1
     let states = app.objects.bucket(bucket).await?;
     let keys: Vec<Key> = states.into_keys().collect();
     for keys in keys.chunks(PORTION) {
-        let merges = peers.states(keys.to_vec()).await?;
-        let sent = holders
-            .iter()
-            .map(|to| peers.caller.post::<_, Vec<Merged>>(to, paths::MERGE_OBJECTS, &merges, timeouts::REQUEST));
-        let answers = try_join_all(sent).await?;
+        let request = MergeObjects(peers.states(keys.to_vec()).await?);
+        let answers = try_join_all(holders.iter().map(|to| peers.caller.call(to, &request))).await?;
         let everywhere = |at: usize| answers.iter().all(|merged| merged.get(at) == Some(&Merged::Stored));
         // Compare with the sent state, not the current one: an object that changed meanwhile stays until the next round.
-        let home = merges.iter().enumerate().filter(|(at, _)| everywhere(*at));
+        let home = request.0.iter().enumerate().filter(|(at, _)| everywhere(*at));
         let home =
             home.map(|(_, merge)| DeleteRequest { key: merge.key.clone(), digest: Digest(merge.object.digest()) });
         let home: Vec<_> = home.collect();

@@ -6,13 +6,10 @@ use actix_web::{HttpRequest, HttpResponse};
 use crdt::{Context, Object};
 use domain::Problem;
 use replica::ReadError;
-use serde::Deserialize;
 use serve::params::Params;
-use serve::{Insider, Operator, Refusal, clock, input};
-use wire::cart::{
-    DeleteRequest, Key, KeyPage, MAX_KEYS, MAX_LISTED, Merge, Merged, ObjectView, Places, Put, ReadReply, ReadRequest,
-    Written,
-};
+use serve::{CallResult, Operator, Refusal, clock, input};
+use wire::calls::{ForgetObjects, ListKeysOfCategory, ListKeysOfKind, MergeObjects, ReadObjects};
+use wire::cart::{Key, KeyPage, MAX_KEYS, MAX_LISTED, ObjectView, Places, Put, ReadReply, ReadRequest, Written};
 
 fn key((kind, name): &(String, String)) -> Result<Key, Problem> {
     Key::from_parts(kind, name).map_err(|error| Problem::invalid("key", format!("key is wrong: {error}.")))
@@ -54,13 +51,7 @@ fn check_count<T>(many: &[T]) -> Result<(), Problem> {
     Err(Problem::invalid("keys", format!("at most {MAX_KEYS} objects at once, not {}", many.len())))
 }
 
-/// Returns this replica's copies of these objects, in the requested order.
-pub(super) async fn read(
-    _: Insider,
-    app: Data<AppState>,
-    asks: input::Json<Vec<ReadRequest>>,
-) -> Result<Json<Vec<ReadReply>>, Refusal> {
-    let asks = asks.into_inner();
+pub(super) async fn read(app: Data<AppState>, ReadObjects(asks): ReadObjects) -> CallResult<ReadObjects> {
     check_count(&asks)?;
     let layout_status = app.layout_status()?;
     let mut found = app.objects.objects(asks.iter().map(|ask| ask.key.clone()).collect()).await?.into_iter();
@@ -71,72 +62,31 @@ pub(super) async fn read(
         }
         ReadReply::Copy { object, counts: layout_status.counts(Places::bucket_of(&ask.key), app.me.name.as_str()) }
     };
-    Ok(Json(asks.iter().map(answer).collect()))
+    Ok(asks.iter().map(answer).collect())
 }
 
-/// Merges these states with the stored ones, and returns the outcomes in the same order.
-pub(super) async fn merge(
-    _: Insider,
-    app: Data<AppState>,
-    merges: input::Json<Vec<Merge>>,
-) -> Result<Json<Vec<Merged>>, Refusal> {
-    let merges = merges.into_inner();
+pub(super) async fn merge(app: Data<AppState>, MergeObjects(merges): MergeObjects) -> CallResult<MergeObjects> {
     check_count(&merges)?;
     app.layout_status()?;
-    Ok(Json(app.objects.merge(merges).await?))
+    Ok(app.objects.merge(merges).await?)
 }
 
-/// Deletes objects that are still in these states. Every replica has agreed to that.
-pub(super) async fn forget(
-    _: Insider,
-    app: Data<AppState>,
-    forgotten: input::Json<Vec<DeleteRequest>>,
-) -> Result<Json<()>, Refusal> {
-    let forgotten = forgotten.into_inner();
+pub(super) async fn forget(app: Data<AppState>, ForgetObjects(forgotten): ForgetObjects) -> CallResult<ForgetObjects> {
     check_count(&forgotten)?;
     app.objects.forget(forgotten, None).await?;
-    Ok(Json(()))
+    Ok(())
 }
 
-/// The position in a list of keys.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct After {
-    #[serde(default)]
-    after: String,
+pub(super) async fn of_category(app: Data<AppState>, request: ListKeysOfCategory) -> CallResult<ListKeysOfCategory> {
+    listed(&app, app.objects.of_category(request.category, request.after, MAX_LISTED)).await
 }
 
-/// Lists the keys after `after` of carts that contain a book of this category.
-pub(super) async fn of_category(
-    _: Insider,
-    app: Data<AppState>,
-    category: Path<String>,
-    page: input::Query<After>,
-) -> Result<Json<KeyPage>, Refusal> {
-    let (category, After { after }) = (category.into_inner(), page.into_inner());
-    listed(&app, app.objects.of_category(category, after, MAX_LISTED)).await
+pub(super) async fn of_kind(app: Data<AppState>, request: ListKeysOfKind) -> CallResult<ListKeysOfKind> {
+    listed(&app, app.objects.of_kind(request.kind, request.after, MAX_LISTED)).await
 }
 
-/// Lists the keys after `after` of objects of this kind.
-pub(super) async fn of_kind(
-    _: Insider,
-    app: Data<AppState>,
-    kind: Path<String>,
-    page: input::Query<After>,
-) -> Result<Json<KeyPage>, Refusal> {
-    let (kind, After { after }) = (kind.into_inner(), page.into_inner());
-    listed(&app, app.objects.of_kind(kind, after, MAX_LISTED)).await
-}
-
-async fn listed(
-    app: &AppState,
-    keys: impl Future<Output = Result<Vec<Key>, ReadError>>,
-) -> Result<Json<KeyPage>, Refusal> {
+async fn listed(app: &AppState, keys: impl Future<Output = Result<Vec<Key>, ReadError>>) -> Result<KeyPage, Refusal> {
     // Read before the keys: missing data may arrive in between, but complete data does not become incomplete.
     let layout_status = app.layout_status()?;
-    Ok(Json(KeyPage {
-        keys: keys.await?,
-        whole: layout_status.is_whole_now(),
-        layouts: layout_status.layouts().clone(),
-    }))
+    Ok(KeyPage { keys: keys.await?, whole: layout_status.is_whole_now(), layouts: layout_status.layouts().clone() })
 }

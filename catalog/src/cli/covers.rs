@@ -9,19 +9,17 @@ use domain::message::ReadingNote;
 use domain::{ItemId, OperatorName};
 use futures::future::join_all;
 use futures::{StreamExt as _, stream};
-use serve::Caller;
+use peers::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 use uuid::Uuid;
+use wire::calls::NextCovers;
 use wire::import::{CoverResult, MissingCover};
-use wire::paths;
 
 /// Maximum concurrent transfers.
 const MAX_CONCURRENT: usize = 8;
 /// Maximum failures that are printed; the others are only counted.
 const MAX_SHOWN: usize = 50;
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The progress and results of a cover import.
 pub(super) struct Covers {
@@ -86,9 +84,9 @@ pub(super) async fn fetch_for_desk(config: &ReplicaConfig, import: Uuid) -> Resu
     let caller = Caller::new(&config.secrets, &config.member.name);
     let members = config.roster.in_tier(config::Tier::Catalog).cloned().collect();
     let importer = Importer::connect(members, caller.clone(), None, OperatorName::default(), None).await;
-    let (path, mut results) = (paths::next_covers(import), Vec::new());
+    let mut results = Vec::new();
     loop {
-        let covers: Result<Vec<MissingCover>, _> = caller.post(&config.member, &path, &results, REQUEST_TIMEOUT).await;
+        let covers = caller.call(&config.member, &NextCovers { id: import, results }).await;
         let covers = covers.map_err(|error| Fatal::Failed(error.to_string()))?;
         if covers.is_empty() {
             return Ok(());

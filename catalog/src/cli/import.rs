@@ -13,7 +13,7 @@ use crate::imports::{
 use anstream::{eprintln, println};
 use book_files::{Books, ReadOptions};
 use domain::OperatorName;
-use serve::Caller;
+use peers::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::path::Path;
 use std::sync::Arc;

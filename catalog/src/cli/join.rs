@@ -5,9 +5,10 @@ use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED};
 use anstream::println;
 use config::Member;
+use peers::Caller;
 use replica::{Replica, Setup};
 use serve::command_line::{Fatal, ReplicaConfig};
-use serve::{Caller, Readiness, clock};
+use serve::{Readiness, clock};
 use std::collections::BTreeSet;
 
 pub(super) async fn covers(config: &ReplicaConfig) -> Result<(), Fatal> {

@@ -4,11 +4,11 @@ use crate::retirement::named;
 use anstream::{eprintln, println};
 use config::Member;
 use domain::OperatorName;
-use serve::Caller;
+use peers::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
-use wire::paths;
+use wire::calls::ListStranded;
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Maximum time for one call: the replica works for two seconds, and queries all others before.
@@ -47,7 +47,7 @@ async fn until_finished(taker: &Member, caller: &Caller, request: &RetirementReq
     let began = Instant::now();
     let mut total = Done::default();
     loop {
-        let done: Result<Done, _> = caller.post(taker, paths::RETIRE, request, REQUEST_TIMEOUT).await;
+        let done = caller.with_timeout(REQUEST_TIMEOUT).call(taker, request).await;
         total = total.and(done.map_err(|error| Fatal::Failed(error.to_string()))?);
         if !total.unfinished {
             return Ok(total);
@@ -81,8 +81,7 @@ fn print_result(total: &Done, taker: &Member, dry_run: bool) {
 async fn list(members: &[&Member], caller: &Caller) -> Result<(), Fatal> {
     let mut silent = Vec::new();
     for member in members {
-        let stranded: Result<Vec<Stranded>, _> = caller.get(member, paths::STRANDED, REQUEST_TIMEOUT).await;
-        match stranded {
+        match caller.with_timeout(REQUEST_TIMEOUT).call(member, &ListStranded).await {
             Ok(stranded) => {
                 show(&stranded);
                 return Ok(());

@@ -8,17 +8,16 @@ use crate::peers::Peers;
 use crate::store::{CatalogTables, Store};
 use config::Member;
 use journal::Hash;
+use peers::Caller;
 use replica::Replica;
-use serve::Caller;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 use stock::command::{Command, Image};
-use wire::paths;
+use wire::call::Blob;
+use wire::calls::ReadCover;
 
 /// Missing covers per read.
 const PART: u32 = 64;
-/// Maximum time for a peer to send one cover.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 /// Delay after a journal update before the check for missing covers, because updates come in bursts.
 const UPDATE_DELAY: Duration = Duration::from_millis(50);
 /// The first and the longest delay before the next request for covers that no peer had.
@@ -103,8 +102,8 @@ pub(crate) async fn fetch_missing_covers(
 
 async fn ask(hash: Hash, caller: &Caller, peers: &[Member]) -> Option<Image> {
     for peer in peers {
-        match caller.get_bytes(peer, &paths::cover(hash), REQUEST_TIMEOUT).await {
-            Ok(bytes) => {
+        match caller.call(peer, &ReadCover { hash }).await {
+            Ok(Blob(bytes)) => {
                 if let Some(image) = examined(bytes).ok().filter(|image| image.cover.hash == hash) {
                     return Some(image);
                 }

@@ -4,14 +4,12 @@ use super::Handovers;
 use super::duties::LentJournal;
 use crate::peers::Peers;
 use domain::Problem;
-use domain::timeouts;
 use journal::ActorId;
 use replica::Published;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use stock::command::Command;
 use wire::handover::HandBack;
-use wire::paths;
 
 /// The topic of `/readyz` while another catalog writes this one's journal.
 const TOPIC: &str = "handed-over";
@@ -64,8 +62,7 @@ async fn ask_for_journals(peers: &Peers) -> Result<(), Problem> {
     for LentJournal { journal, stand_in, .. } in peers.lent_journals(&published.held, peers.me.name.as_str()) {
         let Some(stand_in) = peers.peer(&stand_in) else { continue };
         let request = HandBack { from: peers.me.name.to_string(), journals: [(journal, me)].into() };
-        let call = peers.caller.post::<_, ()>(stand_in, paths::HAND_BACK, &request, timeouts::RELAYED_REQUEST);
-        peers.fleet.while_up(stand_in, call).await?;
+        peers.fleet.while_up(stand_in, peers.caller.call(stand_in, &request)).await?;
         // If this fails, the regular comparison of heads brings the entry.
         drop(peers.links.catch_up_with(stand_in).await);
     }

@@ -2,24 +2,21 @@
 
 use super::AppState;
 use crate::samples;
-use actix_web::web::{Data, Json};
+use actix_web::web::Data;
 use domain::note::Note;
 use domain::{Cause, ChangeKind, ItemId, ItemState, Problem};
 use futures::future::try_join_all;
-use serve::{Insider, Operator, Refusal, input};
+use serve::{CallResult, Refusal};
 use stock::Fields;
 use stock::command::Command;
+use wire::calls::CountSamples;
 use wire::item::{ArchiveRequest, BookSelection, MAX_BOOKS, SampleCounts};
 
 /// Changes the books that are not as requested yet, and returns their new states. Unknown books are ignored.
-pub(super) async fn archive(
-    _: Operator,
-    app: Data<AppState>,
-    request: input::Json<ArchiveRequest>,
-) -> Result<Json<Vec<ItemState>>, Refusal> {
-    let ArchiveRequest { books, archived, by } = request.0;
+pub(super) async fn archive(app: Data<AppState>, request: ArchiveRequest) -> CallResult<ArchiveRequest> {
+    let ArchiveRequest { books, archived, by } = request;
     // Another catalog may have changed one of the books a moment ago.
-    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+    app.seller.read_all_journals(true).await?;
     let (states, way) = match &books {
         BookSelection::Ids(ids) if ids.len() > MAX_BOOKS => {
             return Err(Refusal(Problem::invalid("books", format!("a request can contain at most {MAX_BOOKS} books"))));
@@ -37,11 +34,11 @@ pub(super) async fn archive(
     }
     let cause = Cause { by, way };
     try_join_all(commands.into_iter().map(|command| app.peers.replica.execute(command.caused(cause.clone())))).await?;
-    Ok(Json(app.store.parsed_states(ids).await?))
+    Ok(app.store.parsed_states(ids).await?)
 }
 
-pub(super) async fn count_samples(_: Insider, app: Data<AppState>) -> Result<Json<SampleCounts>, Refusal> {
+pub(super) async fn count_samples(app: Data<AppState>, _: CountSamples) -> CallResult<CountSamples> {
     let (archived, on_sale): (Vec<_>, Vec<_>) =
         samples::load(&app.store).await?.into_iter().partition(ItemState::is_archived);
-    Ok(Json(SampleCounts { on_sale: on_sale.len() as u64, archived: archived.len() as u64 }))
+    Ok(SampleCounts { on_sale: on_sale.len() as u64, archived: archived.len() as u64 })
 }

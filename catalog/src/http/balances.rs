@@ -2,37 +2,25 @@
 
 use super::AppState;
 use crate::balances;
-use actix_web::web::{Data, Json};
+use actix_web::web::Data;
 use domain::Problem;
-use domain::balance::history::CardHistory;
-use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
-use serve::{Insider, Refusal, input};
-use wire::balance::{BalanceStates, CardQuery, MAX_BALANCES};
+use domain::balance::BalanceRequest;
+use serve::CallResult;
+use wire::balance::{CardQuery, MAX_BALANCES};
+use wire::calls::ReadBalances;
 
-pub(super) async fn change(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<BalanceRequest>,
-) -> Result<Json<Vec<Result<ConfirmedChange, BalanceRefusal>>>, Refusal> {
-    check_count(request.0.changes.len())?;
-    Ok(Json(balances::change(&app.peers, request.0).await?))
+pub(super) async fn change(app: Data<AppState>, request: BalanceRequest) -> CallResult<BalanceRequest> {
+    check_count(request.changes.len())?;
+    Ok(balances::change(&app.peers, request).await?)
 }
 
-pub(super) async fn read(
-    _: Insider,
-    app: Data<AppState>,
-    ids: input::Json<Vec<BalanceId>>,
-) -> Result<Json<BalanceStates>, Refusal> {
-    check_count(ids.0.len())?;
-    Ok(Json(balances::read(&app.peers, ids.0).await?))
+pub(super) async fn read(app: Data<AppState>, ReadBalances(ids): ReadBalances) -> CallResult<ReadBalances> {
+    check_count(ids.len())?;
+    Ok(balances::read(&app.peers, ids).await?)
 }
 
-pub(super) async fn cards(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Json<CardQuery>,
-) -> Result<Json<Vec<CardHistory>>, Refusal> {
-    Ok(Json(app.store.gift_cards(query.0).await?))
+pub(super) async fn cards(app: Data<AppState>, query: CardQuery) -> CallResult<CardQuery> {
+    Ok(app.store.gift_cards(query).await?)
 }
 
 fn check_count(count: usize) -> Result<(), Problem> {

@@ -2,23 +2,19 @@
 
 use super::AppState;
 use crate::imports::{Importer, Stopped};
-use actix_web::web::{Data, Json};
+use actix_web::web::Data;
 use book_files::{FiledBook, changed_fields};
 use domain::code::Code;
 use domain::message::{BookKey, RowRemark, ValueError};
 use domain::shortfall::no_such_item;
 use domain::{Cause, ChangeKind, ItemId, ItemState, Problem};
-use serve::{Operator, Refusal, input};
+use serve::CallResult;
 use stock::command::{Command, MAX_UNITS};
 use stock::{Book, Fields};
 use wire::book::{BookEdit, BookEntry, CodeMatch, EntryOutcome};
 
-pub(super) async fn enter(
-    _: Operator,
-    app: Data<AppState>,
-    entry: input::Json<BookEntry>,
-) -> Result<Json<EntryOutcome>, Refusal> {
-    let BookEntry { details, price, units, original, by } = entry.0;
+pub(super) async fn enter(app: Data<AppState>, entry: BookEntry) -> CallResult<BookEntry> {
+    let BookEntry { details, price, units, original, by } = entry;
     let mut fields = Fields { cost: Some(price), ..changed_fields(details, &ItemState::unknown(ItemId(0)))? };
     let mut cover = None;
     if let Some(original) = original {
@@ -59,7 +55,7 @@ pub(super) async fn enter(
         let fields = Fields { cover: Some(cover), ..Fields::default() };
         app.peers.replica.execute(Command::Set { item, fields }.caused(cause)).await?;
     }
-    Ok(Json(outcome))
+    Ok(outcome)
 }
 
 async fn stored_book(app: &AppState, item: ItemId) -> Result<ItemState, Problem> {
@@ -67,14 +63,14 @@ async fn stored_book(app: &AppState, item: ItemId) -> Result<ItemState, Problem>
     Ok(book.ok_or_else(|| no_such_item(item))?.state)
 }
 
-pub(super) async fn edit(_: Operator, app: Data<AppState>, edit: input::Json<BookEdit>) -> Result<Json<()>, Refusal> {
-    let BookEdit { item, details, by } = edit.0;
+pub(super) async fn edit(app: Data<AppState>, edit: BookEdit) -> CallResult<BookEdit> {
+    let BookEdit { item, details, by } = edit;
     let stored = stored_book(&app, item).await?;
     let fields = changed_fields(details, &stored)?;
     check_numbers(&app, &fields, &stored).await?;
     let command = Command::Set { item, fields }.caused(Cause { by, way: ChangeKind::Edit });
     app.peers.replica.execute(command).await?.adjusted().map_err(|_| no_such_item(item))?;
-    Ok(Json(()))
+    Ok(())
 }
 
 /// Refuses the number of another book. Of the books with one ISBN, only one can be without a number of its own.

@@ -3,39 +3,31 @@
 use super::AppState;
 use crate::field_changes::field_changes;
 use crate::store::{NamedChanges, WantedEntry};
-use actix_web::HttpResponse;
-use actix_web::web::{Data, Json};
+use actix_web::web::Data;
 use domain::change::{Change, Changed};
 use domain::note::Note;
 use domain::{Cause, ItemId, OrderId, OrderNumber, Problem, ProblemKind};
 use journal::ActorId;
-use serve::{Insider, Operator, Refusal, input};
+use serve::{CallResult, Refusal};
 use std::collections::BTreeMap;
 use stock::command::{Command, Reply};
 use stock::{Fields, Op, Text};
-use wire::change::{ChangeQuery, NoteRequest, Writers};
+use wire::calls::ReadWriters;
+use wire::change::{ChangeQuery, NoteRequest};
 
 /// Maximum changes in one answer.
 const MAX_CHANGES: u32 = 500;
 
 /// Lists changes, the latest first, as far as this replica has read the journals.
-pub(super) async fn read(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Json<ChangeQuery>,
-) -> Result<Json<Vec<Change>>, Refusal> {
-    let query = ChangeQuery { limit: query.0.limit.min(MAX_CHANGES), ..query.0 };
+pub(super) async fn read(app: Data<AppState>, query: ChangeQuery) -> CallResult<ChangeQuery> {
+    let query = ChangeQuery { limit: query.limit.min(MAX_CHANGES), ..query };
     let NamedChanges { entries, titles, numbers, replicas } = app.store.changes(query).await?;
     let names = Names { titles, numbers, replicas };
-    Ok(Json(entries.into_iter().map(|entry| describe_entry(entry, &names)).collect()))
+    Ok(entries.into_iter().map(|entry| describe_entry(entry, &names)).collect())
 }
 
-pub(super) async fn writers(
-    _: Insider,
-    app: Data<AppState>,
-    items: input::Json<Vec<ItemId>>,
-) -> Result<Json<BTreeMap<ItemId, Writers>>, Refusal> {
-    Ok(Json(app.store.writers(items.0).await?))
+pub(super) async fn writers(app: Data<AppState>, ReadWriters(items): ReadWriters) -> CallResult<ReadWriters> {
+    Ok(app.store.writers(items).await?)
 }
 
 /// Readable names for the ids in changes.
@@ -98,15 +90,12 @@ fn price_alone(cost: domain::Money) -> Fields {
 }
 
 /// Writes a note into this replica's journal.
-pub(super) async fn note(
-    _: Operator,
-    app: Data<AppState>,
-    note: input::Json<NoteRequest<Text>>,
-) -> Result<HttpResponse, Refusal> {
-    let NoteRequest { cause, item, text, note } = note.0;
+pub(super) async fn note(app: Data<AppState>, note: NoteRequest) -> CallResult<NoteRequest> {
+    let NoteRequest { cause, item, text, note } = note;
+    let text = Text::try_from(text).map_err(|error| Problem::invalid("text", error.to_string()))?;
     let noted = app.peers.replica.execute(Command::Note { item, text, note }.caused(cause)).await.map(Reply::adjusted);
     noted?.map_err(|error| Refusal(not_noted(&error)))?;
-    Ok(HttpResponse::NoContent().finish())
+    Ok(())
 }
 
 fn not_noted(error: &stock::AdjustError) -> Problem {

@@ -2,64 +2,39 @@
 
 use super::AppState;
 use super::handover::Home;
-use actix_web::HttpResponse;
-use actix_web::web::{Data, Json};
-use domain::{ItemId, Problem};
-use serve::{Insider, Refusal, input};
-use std::collections::BTreeMap;
-use stock::command::Command;
-use stock::command::MAX_UNITS;
-use wire::count::{BookedQuery, CountOutcome, CountRequest, LastCountsQuery, MAX_BOOKS, ShelfStock};
+use actix_web::web::Data;
+use domain::Problem;
+use serve::{CallResult, Refusal};
+use stock::command::{Command, MAX_UNITS};
+use wire::calls::{ReadShelves, RecordPromise};
+use wire::count::{BookedQuery, CountRequest, LastCountsQuery, MAX_BOOKS};
 
 /// Books a count. The caller sends it to the home of its books.
-pub(super) async fn count(
-    _: Insider,
-    app: Data<AppState>,
-    home: input::Query<Home>,
-    request: input::Json<CountRequest>,
-) -> Result<Json<BTreeMap<ItemId, CountOutcome>>, Refusal> {
-    let request = request.into_inner();
+pub(super) async fn count((app, home): (Data<AppState>, Home), request: CountRequest) -> CallResult<CountRequest> {
     if request.books.len() > MAX_BOOKS || request.books.values().any(|count| count.counted > MAX_UNITS) {
         let detail =
             format!("a stock count can contain at most {MAX_BOOKS} books, each with at most {MAX_UNITS} copies");
         return Err(Refusal(Problem::invalid("books", detail)));
     }
-    let duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
-    app.counting.count(request, &duty).await.map(Json).map_err(Refusal)
+    let duty = app.peers.begin_duty(home.or_me(&app)).await?;
+    Ok(app.counting.count(request, &duty).await?)
 }
 
-/// Returns the copies that should stand on the shelf.
-pub(super) async fn shelves(
-    _: Insider,
-    app: Data<AppState>,
-    items: input::Json<Vec<ItemId>>,
-) -> Result<Json<BTreeMap<ItemId, ShelfStock>>, Refusal> {
-    Ok(Json(app.counting.shelves(items.into_inner()).await?))
+pub(super) async fn shelves(app: Data<AppState>, ReadShelves(items): ReadShelves) -> CallResult<ReadShelves> {
+    Ok(app.counting.shelves(items).await?)
 }
 
-pub(super) async fn last_counts(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Json<LastCountsQuery>,
-) -> Result<Json<BTreeMap<ItemId, u64>>, Refusal> {
-    let LastCountsQuery { books, since_ms } = query.0;
-    Ok(Json(app.store.last_counts(books, since_ms).await?))
+pub(super) async fn last_counts(app: Data<AppState>, query: LastCountsQuery) -> CallResult<LastCountsQuery> {
+    let LastCountsQuery { books, since_ms } = query;
+    Ok(app.store.last_counts(books, since_ms).await?)
 }
 
-pub(super) async fn booked(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Json<BookedQuery>,
-) -> Result<Json<Vec<ItemId>>, Refusal> {
-    Ok(Json(app.counting.booked(&query.0).await?))
+pub(super) async fn booked(app: Data<AppState>, query: BookedQuery) -> CallResult<BookedQuery> {
+    Ok(app.counting.booked(&query).await?)
 }
 
-pub(super) async fn record_promise(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<(ItemId, bool)>,
-) -> Result<HttpResponse, Refusal> {
-    let (item, is_promised) = request.0;
-    app.seller.adjust_one(item, Command::RecordPromise { item, is_promised }).await.map_err(Refusal)?;
-    Ok(HttpResponse::NoContent().finish())
+pub(super) async fn record_promise(app: Data<AppState>, request: RecordPromise) -> CallResult<RecordPromise> {
+    let RecordPromise { item, is_promised } = request;
+    app.seller.adjust_one(item, Command::RecordPromise { item, is_promised }).await?;
+    Ok(())
 }

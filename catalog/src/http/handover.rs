@@ -2,39 +2,44 @@
 
 use super::AppState;
 use crate::handover;
-use actix_web::web::{Data, Json};
-use journal::ActorId;
-use serde::Deserialize;
-use serve::{Insider, Refusal, input};
+use actix_web::dev::Payload;
+use actix_web::web::Data;
+use actix_web::{FromRequest, HttpRequest};
+use serve::CallResult;
+use std::convert::Infallible;
+use std::future::{Ready, ready};
+use wire::call::HOME_HEADER;
+use wire::calls::{AnnounceClosing, OfferHandover};
 use wire::handover::HandBack;
 
-/// The query of a request that belongs to one catalog.
-#[derive(Deserialize)]
-pub(super) struct Home {
-    /// The stopped catalog that the request was meant for.
-    #[serde(rename = "for")]
-    pub(super) name: Option<String>,
+/// The stopped catalog that a request was meant for, if any.
+pub(super) struct Home(Option<String>);
+
+impl FromRequest for Home {
+    type Error = Infallible;
+    type Future = Ready<Result<Self, Infallible>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let name = request.headers().get(HOME_HEADER).and_then(|name| name.to_str().ok());
+        ready(Ok(Self(name.map(str::to_owned))))
+    }
 }
 
 impl Home {
     pub(super) fn or_me<'a>(&'a self, app: &'a AppState) -> &'a str {
-        self.name.as_deref().unwrap_or(app.peers.me.name.as_str())
+        self.0.as_deref().unwrap_or(app.peers.me.name.as_str())
     }
 }
 
-pub(super) async fn stand_in(_: Insider, app: Data<AppState>, stopping: input::Json<String>) -> Json<Option<ActorId>> {
-    Json(app.handovers.offer_to_stand_in(&stopping.0).await)
+pub(super) async fn stand_in(app: Data<AppState>, OfferHandover(stopping): OfferHandover) -> CallResult<OfferHandover> {
+    Ok(app.handovers.offer_to_stand_in(&stopping).await)
 }
 
-pub(super) async fn hand_back(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<HandBack>,
-) -> Result<Json<()>, Refusal> {
-    Ok(Json(handover::hand_back(&app.peers, &request.0).await?))
+pub(super) async fn hand_back(app: Data<AppState>, request: HandBack) -> CallResult<HandBack> {
+    Ok(handover::hand_back(&app.peers, &request).await?)
 }
 
-pub(super) async fn closing(_: Insider, app: Data<AppState>) -> Json<()> {
+pub(super) async fn closing(app: Data<AppState>, _: AnnounceClosing) -> CallResult<AnnounceClosing> {
     app.handovers.announce_closing();
-    Json(())
+    Ok(())
 }

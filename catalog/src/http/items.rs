@@ -16,19 +16,22 @@ use super::handover::Home;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, OperatorName, Problem, ProblemKind};
+use peers::CallError;
 use public_api::classic::{Item, Items, Written};
 use replica::ReadError;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use serve::params::{Params, idempotency_key};
-use serve::stand_in::Target;
-use serve::{CallError, ClassicRefusal, Insider, Operator, Page, Refusal, input};
+use serve::{CallResult, ClassicRefusal, Operator, Page, input};
+use std::time::Duration;
 use stock::Fields;
 use stock::command::{Command, MAX_UNITS, Reply};
+use wire::calls::ReadReferences;
 use wire::item::{ItemUpdate, StockAdjustment};
-use wire::paths;
 
 /// Books per query while the whole list is streamed.
 const PAGE: u32 = 500;
+/// Timeout of a request to the book's home, which may have to ask others.
+const HOME_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// `GET /item`: all books. `GET /item?topic=…`: the books of a topic. `GET /item?id=…`: one book, as at `/item/{id}`.
 pub(super) async fn list(app: Data<AppState>, request: HttpRequest) -> Result<HttpResponse, ClassicRefusal> {
@@ -163,14 +166,10 @@ fn edited(by: &OperatorName) -> Cause {
     Cause { by: by.clone(), way: ChangeKind::Edit }
 }
 
-/// A new number of units for sale, as replicas forward it to the book's home.
-#[derive(Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct TakeStock {
-    item: ItemId,
-    count: u64,
-    force: bool,
-    by: OperatorName,
+wire::calls! {
+    /// Sets the number of units for sale, at the book's home.
+    pub(super) struct TakeStock { item: ItemId, count: u64, force: bool, by: OperatorName }
+        -> () = change("/internal/stock-take").once().timeout(HOME_TIMEOUT);
 }
 
 impl TakeStock {
@@ -185,7 +184,7 @@ async fn take_stock(app: &AppState, take: TakeStock) -> Result<(), Problem> {
     if let Ok(_duty) = app.peers.begin_duty(home.name.as_str()).await {
         return app.seller.take_stock(take.item, take.count, take.force, &take.cause()).await;
     }
-    match app.peers.router.call_once(home, |to| post(app, to, paths::TAKE_STOCK, &take)).await {
+    match app.peers.router.call(home, &take).await {
         Ok(_) => Ok(()),
         // Not repeated after a timeout: the home may have counted, and the difference would be added twice.
         Err(error) if take.force && error.definite() && app.peers.fleet.is_down(&home.name) => {
@@ -194,9 +193,6 @@ async fn take_stock(app: &AppState, take: TakeStock) -> Result<(), Problem> {
         Err(error) => Err(problem_from_home(&error, &home.name)),
     }
 }
-
-/// Timeout of a request to the book's home, which may have to ask others.
-const HOME_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(4);
 
 /// Forwards an adjustment with a key to the book's home, which notices repetitions. Without a key it can't be repeated safely
 /// and runs here, even if the home is down. Only the home replaces promised copies.
@@ -217,12 +213,8 @@ async fn adjust(
     if let Ok(duty) = app.peers.begin_duty(home.name.as_str()).await {
         return app.counting.adjust(adjust, &duty).await;
     }
-    let answer = app.peers.router.call(home, |to| post(app, to, paths::ADJUST_STOCK, &adjust)).await;
+    let answer = app.peers.router.with_timeout(HOME_TIMEOUT).call(home, &adjust).await;
     answer.map(drop).map_err(|error| problem_from_home(&error, &home.name))
-}
-
-async fn post(app: &AppState, to: Target, path: &str, body: &impl Serialize) -> Result<(), CallError> {
-    app.peers.caller.post(&to.member, &to.path(path), body, HOME_TIMEOUT).await
 }
 
 /// The refusal of the home, or that it did not answer.
@@ -237,35 +229,26 @@ fn problem_from_home(error: &CallError, home: &config::ReplicaName) -> Problem {
     }
 }
 
-pub(super) async fn take_stock_here(
-    _: Insider,
-    app: Data<AppState>,
-    home: input::Query<Home>,
-    take: input::Json<TakeStock>,
-) -> Result<HttpResponse, Refusal> {
-    within("count", take.0.count).map_err(Refusal)?;
-    let _duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
-    app.seller.take_stock(take.0.item, take.0.count, take.0.force, &take.0.cause()).await.map_err(Refusal)?;
-    Ok(HttpResponse::NoContent().finish())
+pub(super) async fn take_stock_here((app, home): (Data<AppState>, Home), take: TakeStock) -> CallResult<TakeStock> {
+    within("count", take.count)?;
+    let _duty = app.peers.begin_duty(home.or_me(&app)).await?;
+    app.seller.take_stock(take.item, take.count, take.force, &take.cause()).await?;
+    Ok(())
 }
 
 pub(super) async fn adjust_here(
-    _: Insider,
-    app: Data<AppState>,
-    home: input::Query<Home>,
-    adjust: input::Json<StockAdjustment>,
-) -> Result<HttpResponse, Refusal> {
-    within("delta", adjust.0.delta.unsigned_abs()).map_err(Refusal)?;
-    let duty = app.peers.begin_duty(home.0.or_me(&app)).await?;
-    app.counting.adjust(adjust.into_inner(), &duty).await.map_err(Refusal)?;
-    Ok(HttpResponse::NoContent().finish())
+    (app, home): (Data<AppState>, Home),
+    adjust: StockAdjustment,
+) -> CallResult<StockAdjustment> {
+    within("delta", adjust.delta.unsigned_abs())?;
+    let duty = app.peers.begin_duty(home.or_me(&app)).await?;
+    app.counting.adjust(adjust, &duty).await?;
+    Ok(())
 }
 
-/// Returns those of the references under which the stock was changed.
 pub(super) async fn used_references(
-    _: Insider,
     app: Data<AppState>,
-    references: input::Json<Vec<String>>,
-) -> Result<HttpResponse, Refusal> {
-    Ok(HttpResponse::Ok().json(app.store.used_references(references.into_inner()).await?))
+    ReadReferences(references): ReadReferences,
+) -> CallResult<ReadReferences> {
+    Ok(app.store.used_references(references).await?)
 }

@@ -4,21 +4,15 @@
 //! tables, and shows a change at once.
 
 use super::AppState;
-use actix_web::web::{Data, Json};
+use actix_web::web::Data;
 use domain::{ItemId, ItemState, Problem};
 use search::{Group, IndexRequest};
-use serve::{Insider, Refusal, input};
+use serve::{CallResult, Refusal};
 use wire::item::{BookFilter, BookListPage, BookListRequest, BookSort, MAX_BOOKS};
 use wire::search::SearchRequest;
 
-/// Returns one page.
-pub(super) async fn list(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<BookListRequest>,
-) -> Result<Json<BookListPage>, Refusal> {
-    let request =
-        BookListRequest { limit: request.0.limit.min(u32::try_from(MAX_BOOKS).unwrap_or(u32::MAX)), ..request.0 };
+pub(super) async fn list(app: Data<AppState>, request: BookListRequest) -> CallResult<BookListRequest> {
+    let request = BookListRequest { limit: request.limit.min(u32::try_from(MAX_BOOKS).unwrap_or(u32::MAX)), ..request };
     let sort = match request.sort {
         _ if request.filter == BookFilter::Archived => None,
         BookSort::Title => Some("title"),
@@ -30,7 +24,7 @@ pub(super) async fn list(
         let too_many = || {
             Problem::invalid("sort", "Too many books match to sort them this way. Add search words or choose a shelf.")
         };
-        return Ok(Json(app.store.sorted_books(request).await?.ok_or_else(too_many)?));
+        return Ok(app.store.sorted_books(request).await?.ok_or_else(too_many)?);
     }
     let BookListRequest { query, filter, offset, limit, .. } = request;
     let is_from_index = match filter {
@@ -46,16 +40,16 @@ pub(super) async fn list(
         limit: 1,
         ..SearchRequest::default()
     };
-    let mut search = IndexRequest::try_from(&search).map_err(Refusal)?;
+    let mut search = IndexRequest::try_from(&search)?;
     // Staff change all ticked books at once. "For fans of Rowling" must not put a book among hers.
     search.query.skip_descriptions();
     let in_sale = IndexRequest { groups: vec![Group::OpenSale], filters: search::Filters::default(), ..search.clone() };
     let sale_prices = app.finder.page(in_sale.clone(), 0, 0).await.ok().map(|hits| hits.total);
     let (hits, states) = if filter == BookFilter::Promotions {
-        let hits = app.finder.page(in_sale, offset as usize, limit as usize).await.map_err(Refusal)?;
+        let hits = app.finder.page(in_sale, offset as usize, limit as usize).await?;
         (app.finder.page(search, 0, 0).await.ok(), states_in_order(&app, &hits.ids).await?)
     } else if is_from_index {
-        let hits = app.finder.page(search, offset as usize, limit as usize).await.map_err(Refusal)?;
+        let hits = app.finder.page(search, offset as usize, limit as usize).await?;
         let states = states_in_order(&app, &hits.ids).await?;
         (Some(hits), states)
     } else if filter == BookFilter::Archived {
@@ -69,14 +63,14 @@ pub(super) async fn list(
         None => 0,
     };
     let books = states.iter().filter_map(|state| serde_json::from_str::<ItemState>(state).ok());
-    Ok(Json(BookListPage {
+    Ok(BookListPage {
         // The index has an archived book for another moment.
         books: books.filter(|book| book.is_archived() == (filter == BookFilter::Archived)).collect(),
         on_sale,
         sold_out: hits.map(|hits| hits.facets.sold_out),
         sale_prices,
         archived: app.store.count_archived(query).await?,
-    }))
+    })
 }
 
 async fn states_in_order(app: &AppState, ids: &[ItemId]) -> Result<Vec<String>, Refusal> {

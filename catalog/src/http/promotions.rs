@@ -1,62 +1,49 @@
 //! Sets and ends sale prices. The frontend decides them, because it knows the shop's time zone and laws.
 
 use super::AppState;
-use actix_web::web::{Data, Json};
-use domain::promotion::SaleLimit;
+use actix_web::web::Data;
 use domain::promotion::history::{PERIOD_MS, prior_price};
-use domain::{Cause, ChangeKind, ItemId, ItemState, Money, Problem};
+use domain::{Cause, ChangeKind, Problem};
 use futures::future::try_join_all;
-use serve::{Insider, Operator, Refusal, clock, input};
+use serve::{CallResult, clock};
 use std::collections::BTreeMap;
 use stock::Fields;
 use stock::command::Command;
+use wire::calls::LimitSales;
 use wire::item::MAX_BOOKS;
-use wire::promotion::{FormerPromotionRequest, FormerPromotions, PriorPriceRequest, PromotionChange, PromotionRequest};
+use wire::promotion::{FormerPromotionRequest, PriorPriceRequest, PromotionChange, PromotionRequest};
 
 /// Returns the new states of the books. Unknown books are ignored.
-pub(super) async fn set(
-    _: Operator,
-    app: Data<AppState>,
-    request: input::Json<PromotionRequest>,
-) -> Result<Json<Vec<ItemState>>, Refusal> {
-    let PromotionRequest { changes, by, bulk } = request.0;
+pub(super) async fn set(app: Data<AppState>, request: PromotionRequest) -> CallResult<PromotionRequest> {
+    let PromotionRequest { changes, by, bulk } = request;
     check_number(changes.len())?;
     for change in &changes {
         app.currency.check_price("price", change.promotion.map(|promotion| promotion.price))?;
     }
     // Another catalog may have changed one of the books a moment ago.
-    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+    app.seller.read_all_journals(true).await?;
     let cause = Cause { by, way: bulk.map_or(ChangeKind::Edit, ChangeKind::BulkSale) };
     let write = |&PromotionChange { item, promotion, unfixed_price }| {
         let fields = Fields { sale: Some(promotion), unfixed_price, ..Fields::default() };
         app.peers.replica.execute(Command::Set { item, fields }.caused(cause.clone()))
     };
     try_join_all(changes.iter().map(write)).await?;
-    Ok(Json(app.store.parsed_states(changes.iter().map(|change| change.item).collect()).await?))
+    Ok(app.store.parsed_states(changes.iter().map(|change| change.item).collect()).await?)
 }
 
-pub(super) async fn limit(
-    _: Insider,
-    app: Data<AppState>,
-    limit: input::Json<Option<SaleLimit>>,
-) -> Result<Json<usize>, Refusal> {
-    let limit = limit.0;
-    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+pub(super) async fn limit(app: Data<AppState>, LimitSales(limit): LimitSales) -> CallResult<LimitSales> {
+    app.seller.read_all_journals(true).await?;
     let items = app.store.sales_with_other_limit(limit).await?;
     for items in items.chunks(MAX_BOOKS) {
         try_join_all(items.iter().map(|&item| app.peers.replica.execute(Command::LimitSale { item, limit }))).await?;
     }
-    Ok(Json(items.len()))
+    Ok(items.len())
 }
 
-pub(super) async fn prior_prices(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<PriorPriceRequest>,
-) -> Result<Json<BTreeMap<ItemId, Money>>, Refusal> {
-    let PriorPriceRequest { books, start_ms } = request.0;
+pub(super) async fn prior_prices(app: Data<AppState>, request: PriorPriceRequest) -> CallResult<PriorPriceRequest> {
+    let PriorPriceRequest { books, start_ms } = request;
     check_number(books.len())?;
-    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+    app.seller.read_all_journals(true).await?;
     let now_ms = clock::now_ms();
     let start_ms = start_ms.unwrap_or(now_ms);
     let mut prices = BTreeMap::new();
@@ -64,16 +51,12 @@ pub(super) async fn prior_prices(
         let changes = app.store.price_changes(book.id, start_ms.saturating_sub(PERIOD_MS)).await?;
         prices.insert(book.id, prior_price(&book, &changes, start_ms, now_ms));
     }
-    Ok(Json(prices))
+    Ok(prices)
 }
 
-pub(super) async fn former(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<FormerPromotionRequest>,
-) -> Result<Json<FormerPromotions>, Refusal> {
-    app.seller.read_all_journals(true).await.map_err(Refusal)?;
-    Ok(Json(app.store.promotions_before(request.0).await?))
+pub(super) async fn former(app: Data<AppState>, request: FormerPromotionRequest) -> CallResult<FormerPromotionRequest> {
+    app.seller.read_all_journals(true).await?;
+    Ok(app.store.promotions_before(request).await?)
 }
 
 fn check_number(books: usize) -> Result<(), Problem> {

@@ -1,16 +1,15 @@
 //! Read requests of the frontends. The stored JSON of the books is returned unchanged.
 
 use super::AppState;
-use actix_web::HttpResponse;
-use actix_web::http::header::ContentType;
-use actix_web::web::{Data, Json, Path};
-use domain::item::TopicCount;
-use domain::{Isbn, ItemId, Problem};
+use actix_web::web::Data;
+use domain::{ItemState, Problem};
 use replica::ReadError;
-use serde::Deserialize;
-use serve::{Insider, Refusal, input};
-use std::collections::{BTreeMap, BTreeSet};
-use wire::book::CodeMatch;
+use serve::{CallResult, RawResponse, Refusal};
+use std::collections::BTreeMap;
+use wire::calls::{
+    FindBooks, ListBooks, ListIdRanges, ListIds, ListNewest, ListRelated, ListStocked, ListTopics, ReadCode,
+    ReadHandle, ReadHolders, ReadIsbns, ReadItems, ReadLastId, ReadOffers, ReadProducts, ReadReachable, ReadSkus,
+};
 use wire::item::ReachableStock;
 
 /// Maximum books in one answer: the largest page, and one more that shows whether there is a next page.
@@ -21,70 +20,43 @@ const MAX_VARIANTS: usize = 100;
 /// Maximum titles that a search without the index scans. This takes some milliseconds.
 const MAX_SCANNED: u64 = 20_000;
 
-fn array<'a>(texts: impl Iterator<Item = &'a str>) -> HttpResponse {
-    let body = format!("[{}]", texts.collect::<Vec<_>>().join(","));
-    HttpResponse::Ok().content_type(ContentType::json()).body(body)
+type BooksResult = Result<RawResponse<Vec<ItemState>>, Refusal>;
+
+fn capped(limit: usize) -> u32 {
+    u32::try_from(limit).unwrap_or(u32::MAX).min(MAX_BOOKS)
 }
 
-fn states(found: Result<Vec<String>, ReadError>) -> Result<HttpResponse, Refusal> {
+fn array<'a, T>(texts: impl Iterator<Item = &'a str>) -> RawResponse<Vec<T>> {
+    RawResponse::from_json(format!("[{}]", texts.collect::<Vec<_>>().join(",")))
+}
+
+fn states(found: Result<Vec<String>, ReadError>) -> BooksResult {
     Ok(array(found?.iter().map(String::as_str)))
 }
 
-/// The states of these books, in the requested order; `null` for an unknown one.
 pub(super) async fn read(
-    _: Insider,
     app: Data<AppState>,
-    ids: input::Json<Vec<ItemId>>,
-) -> Result<HttpResponse, Refusal> {
-    let states = app.store.states(ids.0.clone()).await?;
-    Ok(array(ids.0.iter().map(|id| states.get(id).map_or("null", String::as_str))))
+    ReadItems(ids): ReadItems,
+) -> Result<RawResponse<Vec<Option<ItemState>>>, Refusal> {
+    let states = app.store.states(ids.clone()).await?;
+    Ok(array(ids.iter().map(|id| states.get(id).map_or("null", String::as_str))))
 }
 
-pub(super) async fn topics(_: Insider, app: Data<AppState>) -> Result<Json<Vec<TopicCount>>, Refusal> {
-    Ok(Json(app.store.topics().await?))
+pub(super) async fn topics(app: Data<AppState>, _: ListTopics) -> CallResult<ListTopics> {
+    Ok(app.store.topics().await?)
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Books {
-    topic: Option<String>,
-    /// Whether to include the subtopics.
-    #[serde(default)]
-    below: bool,
-    after: Option<ItemId>,
-    limit: u32,
-}
-
-/// Lists the books of one topic, or of all topics.
-pub(super) async fn books(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Query<Books>,
-) -> Result<HttpResponse, Refusal> {
-    let Books { topic, below, after, limit } = query.into_inner();
-    let limit = limit.min(MAX_BOOKS);
+pub(super) async fn books(app: Data<AppState>, ListBooks { topic, below, after, limit }: ListBooks) -> BooksResult {
+    let limit = capped(limit);
     states(match topic {
         Some(topic) if below => app.store.books_below(topic, after, limit).await,
         topic => app.store.books_after(topic, after, limit).await,
     })
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Related {
-    item: ItemId,
-    limit: u32,
-}
-
-/// Lists books related to this one; none if the shop does not have it.
-pub(super) async fn related(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Query<Related>,
-) -> Result<HttpResponse, Refusal> {
-    let Related { item, limit } = query.into_inner();
+pub(super) async fn related(app: Data<AppState>, ListRelated { item, limit }: ListRelated) -> BooksResult {
     let Some(book) = app.store.book(item).await? else { return states(Ok(Vec::new())) };
-    let limit = limit.min(MAX_BOOKS);
+    let limit = capped(limit);
     // A mug has no other formats or works.
     let relatives = if book.state.is_book() {
         app.finder.relatives(&book.state, limit as usize).await
@@ -94,71 +66,33 @@ pub(super) async fn related(
     states(app.store.related(book.state, relatives, limit).await)
 }
 
-/// Returns the books of each ISBN. Unknown ISBNs are omitted.
-pub(super) async fn by_isbn(
-    _: Insider,
-    app: Data<AppState>,
-    isbns: input::Json<Vec<Isbn>>,
-) -> Result<Json<BTreeMap<Isbn, BTreeSet<ItemId>>>, Refusal> {
-    Ok(Json(app.store.by_isbn(isbns.0).await?))
+pub(super) async fn by_isbn(app: Data<AppState>, ReadIsbns(isbns): ReadIsbns) -> CallResult<ReadIsbns> {
+    Ok(app.store.by_isbn(isbns).await?)
 }
 
-/// Returns the offers of each ISBN that has more than one.
-pub(super) async fn offers(
-    _: Insider,
-    app: Data<AppState>,
-    isbns: input::Json<Vec<Isbn>>,
-) -> Result<Json<Vec<domain::ItemState>>, Refusal> {
-    Ok(Json(app.store.shared_isbns(isbns.0).await?.into_values().flatten().collect()))
+pub(super) async fn offers(app: Data<AppState>, ReadOffers(isbns): ReadOffers) -> CallResult<ReadOffers> {
+    Ok(app.store.shared_isbns(isbns).await?.into_values().flatten().collect())
 }
 
-/// Returns the books of each SKU. Unknown SKUs are omitted.
-pub(super) async fn by_sku(
-    _: Insider,
-    app: Data<AppState>,
-    skus: input::Json<Vec<String>>,
-) -> Result<Json<BTreeMap<String, BTreeSet<ItemId>>>, Refusal> {
-    Ok(Json(app.store.by_sku(skus.0).await?))
+pub(super) async fn by_sku(app: Data<AppState>, ReadSkus(skus): ReadSkus) -> CallResult<ReadSkus> {
+    Ok(app.store.by_sku(skus).await?)
 }
 
-/// Returns the books of one scanned or typed code.
-pub(super) async fn by_code(
-    _: Insider,
-    app: Data<AppState>,
-    codes: input::Json<[String; 1]>,
-) -> Result<Json<CodeMatch>, Refusal> {
-    let [code] = codes.0;
-    Ok(Json(app.store.by_code(code).await?))
+pub(super) async fn by_code(app: Data<AppState>, ReadCode(code): ReadCode) -> CallResult<ReadCode> {
+    Ok(app.store.by_code(code).await?)
 }
 
-/// Returns the books that had one address in another shop.
-pub(super) async fn by_handle(
-    _: Insider,
-    app: Data<AppState>,
-    handles: input::Json<[String; 1]>,
-) -> Result<Json<Vec<ItemId>>, Refusal> {
-    let found = app.store.by_handle(handles.0.into()).await?;
-    Ok(Json(found.into_values().flatten().take(MAX_VARIANTS).collect()))
+pub(super) async fn by_handle(app: Data<AppState>, ReadHandle(handle): ReadHandle) -> CallResult<ReadHandle> {
+    let found = app.store.by_handle(vec![handle]).await?;
+    Ok(found.into_values().flatten().take(MAX_VARIANTS).collect())
 }
 
-/// Returns the books of each product of another shop. Unknown handles are omitted.
-pub(super) async fn by_product(
-    _: Insider,
-    app: Data<AppState>,
-    handles: input::Json<Vec<String>>,
-) -> Result<Json<BTreeMap<String, BTreeSet<ItemId>>>, Refusal> {
-    Ok(Json(app.store.by_handle(handles.0).await?))
+pub(super) async fn by_product(app: Data<AppState>, ReadProducts(handles): ReadProducts) -> CallResult<ReadProducts> {
+    Ok(app.store.by_handle(handles).await?)
 }
 
-/// The units of this book by replica name, as far as this replica knows. Units of replaced actors are listed separately.
-pub(super) async fn holders(
-    _: Insider,
-    app: Data<AppState>,
-    item: Path<String>,
-) -> Result<Json<BTreeMap<String, u64>>, Refusal> {
-    let item: ItemId =
-        item.parse().map_err(|error: domain::NotValid| Refusal(Problem::invalid("item", error.to_string())))?;
-    let book = app.store.book(item).await?;
+pub(super) async fn holders(app: Data<AppState>, ReadHolders { id }: ReadHolders) -> CallResult<ReadHolders> {
+    let book = app.store.book(id).await?;
     let mut holders = BTreeMap::new();
     let published = app.peers.replica.published();
     for holder in book.iter().flat_map(|book| book.holders(None, &published.held)) {
@@ -166,18 +100,13 @@ pub(super) async fn holders(
         let name = if own { app.peers.me.name.to_string() } else { app.peers.name_of(holder.actor).await };
         *holders.entry(name).or_default() += holder.units;
     }
-    Ok(Json(holders))
+    Ok(holders)
 }
 
-/// How many copies of these books this catalog could sell now. Unknown books are omitted.
-pub(super) async fn reachable(
-    _: Insider,
-    app: Data<AppState>,
-    items: input::Json<Vec<ItemId>>,
-) -> Result<Json<BTreeMap<ItemId, ReachableStock>>, Refusal> {
+pub(super) async fn reachable(app: Data<AppState>, ReadReachable(items): ReadReachable) -> CallResult<ReadReachable> {
     let published = app.peers.replica.published();
     let mut stock = BTreeMap::new();
-    for book in app.store.books(items.0).await? {
+    for book in app.store.books(items).await? {
         let total = book.total();
         let mut reachable = total;
         for holder in book.holders(published.me, &published.held) {
@@ -187,7 +116,7 @@ pub(super) async fn reachable(
         }
         stock.insert(book.state.id, ReachableStock { total, reachable });
     }
-    Ok(Json(stock))
+    Ok(stock)
 }
 
 /// Maximum size of a range of ids.
@@ -196,100 +125,42 @@ const WIDEST: u64 = 100_000;
 const NARROWEST: u32 = 1_000;
 const MAX_RANGES: usize = 50_000;
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Ids {
-    from: u64,
-    /// The first id after the range.
-    below: u64,
-}
-
-/// Lists the ids in a range whose books stand for their title.
-pub(super) async fn ids(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Query<Ids>,
-) -> Result<Json<Vec<ItemId>>, Refusal> {
-    let Ids { from, below } = query.into_inner();
+pub(super) async fn ids(app: Data<AppState>, ListIds { from, below }: ListIds) -> CallResult<ListIds> {
     if below.saturating_sub(from) > WIDEST {
         return Err(Refusal(Problem::invalid("below", format!("a range can cover at most {WIDEST} ids"))));
     }
-    Ok(Json(app.finder.leads(app.store.ids(from, below).await?).await))
+    Ok(app.finder.leads(app.store.ids(from, below).await?).await)
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Ranges {
-    size: u32,
-}
-
-/// Returns the numbers of the ranges of this size that contain such a book, from 0.
-pub(super) async fn id_ranges(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Query<Ranges>,
-) -> Result<Json<Vec<u32>>, Refusal> {
-    let size = query.0.size;
+pub(super) async fn id_ranges(app: Data<AppState>, ListIdRanges { size }: ListIdRanges) -> CallResult<ListIdRanges> {
     if size < NARROWEST {
         return Err(Refusal(Problem::invalid("size", format!("a range must cover at least {NARROWEST} ids"))));
     }
-    Ok(Json(app.finder.ranges_with_leads(app.store.id_ranges(size, MAX_RANGES).await?, size).await))
+    Ok(app.finder.ranges_with_leads(app.store.id_ranges(size, MAX_RANGES).await?, size).await)
 }
 
-/// Returns the highest id of any book.
-pub(super) async fn last_id(_: Insider, app: Data<AppState>) -> Result<Json<Option<ItemId>>, Refusal> {
-    Ok(Json(app.store.last_id().await?))
+pub(super) async fn last_id(app: Data<AppState>, _: ReadLastId) -> CallResult<ReadLastId> {
+    Ok(app.store.last_id().await?)
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Newest {
-    limit: u32,
-}
-
-pub(super) async fn newest(
-    _: Insider,
-    app: Data<AppState>,
-    newest: input::Query<Newest>,
-) -> Result<HttpResponse, Refusal> {
-    let limit = newest.0.limit.min(MAX_BOOKS);
-    states(app.store.newest(limit).await)
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Find {
-    q: String,
-    after: Option<ItemId>,
-    limit: u32,
+pub(super) async fn newest(app: Data<AppState>, ListNewest { limit }: ListNewest) -> BooksResult {
+    states(app.store.newest(capped(limit)).await)
 }
 
 /// Lists the books that contain every word of a query in their title or authors, by id. In a large shop, a scan would delay all
 /// other readers, so this returns only the best matches in the search index, which is updated a moment after a change.
-pub(super) async fn find(_: Insider, app: Data<AppState>, find: input::Query<Find>) -> Result<HttpResponse, Refusal> {
-    let Find { q, after, limit } = find.into_inner();
-    let limit = limit.min(MAX_BOOKS);
+pub(super) async fn find(app: Data<AppState>, FindBooks { q, after, limit }: FindBooks) -> BooksResult {
+    let limit = capped(limit);
     if app.store.titles().await? <= MAX_SCANNED {
         return states(app.store.find(q, after, limit).await);
     }
-    let mut named = app.finder.named(&q, MAX_BOOKS as usize).await.map_err(Refusal)?;
+    let mut named = app.finder.named(&q, MAX_BOOKS as usize).await?;
     named.retain(|id| Some(*id) > after);
     named.sort_unstable();
     named.truncate(limit as usize);
     states(app.store.states(named).await.map(|states| states.into_values().collect()))
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Stocked {
-    after: Option<ItemId>,
-    limit: u32,
-}
-
-pub(super) async fn stocked(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Query<Stocked>,
-) -> Result<HttpResponse, Refusal> {
-    states(crate::samples::real_stock(&app.store, query.0.after, query.0.limit.min(MAX_BOOKS)).await)
+pub(super) async fn stocked(app: Data<AppState>, ListStocked { after, limit }: ListStocked) -> BooksResult {
+    states(crate::samples::real_stock(&app.store, after, capped(limit)).await)
 }

@@ -1,51 +1,39 @@
 //! Sales: requests of order replicas to sell, and to read sales that they missed.
 
 use super::AppState;
+use crate::peers::TransferUnits;
 use actix_web::HttpRequest;
-use actix_web::web::{Data, Json};
+use actix_web::web::Data;
 use domain::fulfilment::AdvanceOrder;
-use domain::sale::{CommittedSale, ListedSale, Purchase, RecordedSale, Refused, SaleRef};
+use domain::sale::{RecordedSale, SaleRef};
 use domain::waiting::WaitingRequest;
 use domain::{FulfilmentStep, OrderId};
 use futures::future::join_all;
-use journal::ActorId;
-use serde::Deserialize;
-use serve::{Insider, Refusal, expiry, input};
+use serve::{CallResult, expiry};
 use std::collections::BTreeMap;
 use stock::command::{Command, Reply, TransferAnswer};
 use stock::{KnownSale, TransferRequest};
+use wire::calls::{ListSales, ReadSales, Sell, SellPatiently};
 
 /// Maximum sales of a list.
 const MAX_LISTED: u32 = 5000;
 
-/// `POST /internal/reserve`: sells a batch. One commit decides all purchases, and none waits for other replicas. Despite the
-/// route's name, each sale is final.
-pub(super) async fn sell(
-    _: Insider,
-    app: Data<AppState>,
-    request: HttpRequest,
-    purchases: input::Json<Vec<Purchase>>,
-) -> Json<Vec<Result<CommittedSale, Refused>>> {
-    let sales = join_all(purchases.into_inner().into_iter().map(|purchase| app.seller.sell(purchase)));
-    Json(expiry::within_request(&request, sales).await)
+pub(super) async fn sell((app, request): (Data<AppState>, HttpRequest), Sell(purchases): Sell) -> CallResult<Sell> {
+    let sales = join_all(purchases.into_iter().map(|purchase| app.seller.sell(purchase)));
+    Ok(expiry::within_request(&request, sales).await)
 }
 
-/// `POST /internal/reserve/alone`: sells one basket, and may fetch units from peers or forward the sale.
 pub(super) async fn sell_patiently(
-    _: Insider,
-    app: Data<AppState>,
-    request: HttpRequest,
-    purchase: input::Json<Purchase>,
-) -> Json<Result<CommittedSale, Refused>> {
-    Json(expiry::within_request(&request, app.seller.sell_patiently(purchase.into_inner())).await)
+    (app, request): (Data<AppState>, HttpRequest),
+    SellPatiently(purchase): SellPatiently,
+) -> CallResult<SellPatiently> {
+    Ok(expiry::within_request(&request, app.seller.sell_patiently(purchase)).await)
 }
 
-/// `POST /internal/transfers`: gives units to a peer that asks for them.
 pub(super) async fn transfers(
-    _: Insider,
     app: Data<AppState>,
-    requests: input::Json<Vec<TransferRequest>>,
-) -> Result<Json<Vec<TransferAnswer>>, Refusal> {
+    TransferUnits(requests): TransferUnits,
+) -> CallResult<TransferUnits> {
     let published = app.peers.replica.published();
     let ask = async |request: TransferRequest| {
         // No catalog could sell these units any more. A retired replica keeps asking until it has read that its journal ended.
@@ -54,40 +42,22 @@ pub(super) async fn transfers(
         }
         app.peers.replica.execute(Command::Give(request)).await.map(Reply::given)
     };
-    let answers = join_all(requests.into_inner().into_iter().map(ask)).await;
+    let answers = join_all(requests.into_iter().map(ask)).await;
     let answers: Result<Vec<_>, _> = answers.into_iter().collect();
-    Ok(Json(answers?))
+    Ok(answers?)
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct After {
-    actor: ActorId,
-    after: u64,
-}
-
-/// Lists the entries of one actor after some entry that are sales or fulfilment steps.
-pub(super) async fn list(
-    _: Insider,
-    app: Data<AppState>,
-    after: input::Query<After>,
-) -> Result<Json<Vec<ListedSale>>, Refusal> {
+pub(super) async fn list(app: Data<AppState>, ListSales { actor, after }: ListSales) -> CallResult<ListSales> {
     // An entry that is committed but not published has no witness yet, so it must not be visible.
-    let After { actor, after } = after.into_inner();
     let upto = app.peers.replica.published().seq(actor);
     let mut sales = app.store.sales_after(actor, after, MAX_LISTED).await?;
     sales.retain(|sale| sale.seq <= upto);
-    Ok(Json(sales))
+    Ok(sales)
 }
 
-/// Returns the known sales of these orders, with their fulfilment steps.
-pub(super) async fn read(
-    _: Insider,
-    app: Data<AppState>,
-    orders: input::Json<Vec<OrderId>>,
-) -> Result<Json<Vec<RecordedSale>>, Refusal> {
+pub(super) async fn read(app: Data<AppState>, ReadSales(orders): ReadSales) -> CallResult<ReadSales> {
     let published = app.peers.replica.published();
-    let (sales, steps) = app.store.sales_and_steps(orders.0).await?;
+    let (sales, steps) = app.store.sales_and_steps(orders).await?;
     let is_published = |at: &SaleRef| at.seq <= published.seq(at.actor);
     let mut advances: BTreeMap<OrderId, Vec<FulfilmentStep>> = BTreeMap::new();
     for (order, step) in steps.into_iter().filter(|(_, step)| is_published(&step.at)) {
@@ -98,23 +68,13 @@ pub(super) async fn read(
         sale: stored.sale,
         at: stored.at,
     };
-    Ok(Json(sales.into_iter().filter(|stored| is_published(&stored.at)).map(recorded).collect()))
+    Ok(sales.into_iter().filter(|stored| is_published(&stored.at)).map(recorded).collect())
 }
 
-/// Advances an order, if this replica decides about it.
-pub(super) async fn advance_order(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<AdvanceOrder>,
-) -> Result<Json<RecordedSale>, Refusal> {
-    app.seller.advance_order(request.0).await.map(Json).map_err(Refusal)
+pub(super) async fn advance_order(app: Data<AppState>, request: AdvanceOrder) -> CallResult<AdvanceOrder> {
+    Ok(app.seller.advance_order(request).await?)
 }
 
-/// Fills or releases an order, if this replica decides about it.
-pub(super) async fn update_waiting_order(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<WaitingRequest>,
-) -> Result<Json<RecordedSale>, Refusal> {
-    app.seller.update_waiting_order(request.0).await.map(Json).map_err(Refusal)
+pub(super) async fn update_waiting_order(app: Data<AppState>, request: WaitingRequest) -> CallResult<WaitingRequest> {
+    Ok(app.seller.update_waiting_order(request).await?)
 }

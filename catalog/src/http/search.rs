@@ -1,18 +1,10 @@
 //! The search endpoint for the frontends.
 
 use super::AppState;
-use actix_web::HttpResponse;
-use actix_web::http::header::ContentType;
 use actix_web::web::Data;
-use serve::{Insider, Refusal, input};
-use wire::search::SearchRequest;
+use serve::{RawResponse, Refusal};
+use wire::search::{SearchRequest, SearchResult};
 
-/// Returns one page of results. A POST because the query has many fields; it changes nothing.
-pub(super) async fn search(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<SearchRequest>,
-) -> Result<HttpResponse, Refusal> {
-    let answer = app.finder.answer(&app.store, request.0).await.map_err(Refusal)?;
-    Ok(HttpResponse::Ok().content_type(ContentType::json()).body(answer.json()))
+pub(super) async fn search(app: Data<AppState>, request: SearchRequest) -> Result<RawResponse<SearchResult>, Refusal> {
+    Ok(RawResponse::from_json(app.finder.answer(&app.store, request).await?.json()))
 }

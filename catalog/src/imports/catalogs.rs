@@ -3,19 +3,14 @@
 use config::Member;
 use domain::{IdempotencyKey, ItemId, ItemState, offers};
 use futures::future::try_join_all;
+use peers::stand_in::CatalogRouter;
+use peers::{CallError, Caller};
 use placement::home;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
-use serve::stand_in::{CatalogRouter, Target};
-use serve::{CallError, Caller};
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::Hash;
-use std::time::Duration;
+use wire::call::Call;
+use wire::calls::{BooksByKey, ReadIsbns, ReadItems, ReadShelves, ReadSkus, ReadWriters};
 use wire::change::Writers;
 use wire::count::{BookedQuery, ShelfStock};
-use wire::paths;
-
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// All catalog replicas of the shop.
 #[derive(Clone)]
@@ -32,48 +27,23 @@ impl Catalogs {
         home.expect("a shop has a catalog replica")
     }
 
-    /// Reads from a catalog, or from its stand-in. Returns the one that answered.
-    pub(super) async fn get<T: DeserializeOwned>(&self, from: &Member, path: &str) -> Result<(Member, T), CallError> {
-        self.router.call(from, |to| async move { self.caller.get(&to.member, path, REQUEST_TIMEOUT).await }).await
-    }
-
-    /// Sends a request that any catalog can answer to this one, or to its stand-in.
-    pub(super) async fn post<T: DeserializeOwned>(
-        &self,
-        to: &Member,
-        path: &str,
-        body: &(impl Serialize + Sync),
-    ) -> Result<T, CallError> {
-        let post = |to: Target| async move { self.caller.post(&to.member, path, body, REQUEST_TIMEOUT).await };
-        Ok(self.router.call(to, post).await?.1)
-    }
-
-    /// Sends a change that belongs to `home`.
-    pub(super) async fn change_at<T: DeserializeOwned>(
-        &self,
-        home: &Member,
-        path: &str,
-        body: &(impl Serialize + Sync),
-    ) -> Result<T, CallError> {
-        let post =
-            |to: Target| async move { self.caller.post(&to.member, &to.path(path), body, REQUEST_TIMEOUT).await };
-        Ok(self.router.call(home, post).await?.1)
+    /// Sends a message to a catalog, or to its stand-in.
+    pub(super) async fn call<C: Call>(&self, to: &Member, message: &C) -> Result<C::Response, CallError> {
+        Ok(self.router.call(to, message).await?.1)
     }
 
     /// Asks all replicas for the books with these keys.
-    pub(super) async fn find<K>(
+    pub(super) async fn find<K: Ord + Clone, C: Call<Response = BooksByKey<K>>>(
         &self,
-        path: &str,
+        query: fn(Vec<K>) -> C,
         keys: &BTreeSet<K>,
-    ) -> Result<BTreeMap<K, BTreeSet<ItemId>>, CallError>
-    where
-        K: Ord + Clone + Hash + Serialize + DeserializeOwned + Sync,
-    {
-        let mut found: BTreeMap<K, BTreeSet<ItemId>> = BTreeMap::new();
+    ) -> Result<BooksByKey<K>, CallError> {
+        let mut found: BooksByKey<K> = BTreeMap::new();
         if keys.is_empty() {
             return Ok(found);
         }
-        let calls = self.members.iter().map(|member| self.post::<BTreeMap<K, BTreeSet<ItemId>>>(member, path, keys));
+        let query = query(keys.iter().cloned().collect());
+        let calls = self.members.iter().map(|member| self.call(member, &query));
         for (key, items) in try_join_all(calls).await?.into_iter().flatten() {
             found.entry(key).or_default().extend(items);
         }
@@ -83,30 +53,27 @@ impl Catalogs {
     /// Finds a book by the shop's own number if the fields have one, and otherwise the new book with their ISBN.
     pub(super) async fn find_by_number(&self, fields: &stock::Fields) -> Result<Option<ItemId>, CallError> {
         if let Some(sku) = &fields.sku {
-            return Ok(self.find(paths::READ_SKUS, &[sku.clone()].into()).await?.into_values().flatten().next());
+            return Ok(self.find(ReadSkus, &[sku.clone()].into()).await?.into_values().flatten().next());
         }
-        let offers = self.find(paths::READ_ISBNS, &fields.isbn.into_iter().collect()).await?;
+        let offers = self.find(ReadIsbns, &fields.isbn.into_iter().collect()).await?;
         let offers = self.states(&offers.into_values().flatten().collect()).await?;
         Ok(offers::new_book(offers.values()).map(|book| book.id))
     }
 
     /// The states of these books at their homes. Unknown books are omitted.
     pub(super) async fn states(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, ItemState>, CallError> {
-        let states: Vec<Vec<Option<ItemState>>> = self.read_at_homes(paths::READ_ITEMS, items).await?;
-        let states = states.into_iter().flatten().flatten();
+        let states = self.read_at_homes(ReadItems, items).await?.into_iter().flatten().flatten();
         Ok(states.filter(|state| !state.title.is_unset()).map(|state| (state.id, state)).collect())
     }
 
     /// The copies on the shelf of these books. Unknown books are omitted.
     pub(super) async fn shelves(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, ShelfStock>, CallError> {
-        let shelves: Vec<BTreeMap<ItemId, ShelfStock>> = self.read_at_homes(paths::READ_SHELVES, items).await?;
-        Ok(shelves.into_iter().flatten().collect())
+        Ok(self.read_at_homes(ReadShelves, items).await?.into_iter().flatten().collect())
     }
 
     /// Who gave the fields of these books their values.
     pub(super) async fn writers(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, Writers>, CallError> {
-        let writers: Vec<BTreeMap<ItemId, Writers>> = self.read_at_homes(paths::READ_WRITERS, items).await?;
-        Ok(writers.into_iter().flatten().collect())
+        Ok(self.read_at_homes(ReadWriters, items).await?.into_iter().flatten().collect())
     }
 
     /// The books for which this count is booked already.
@@ -116,23 +83,22 @@ impl Catalogs {
         counted: &BTreeMap<ItemId, u64>,
     ) -> Result<BTreeSet<ItemId>, CallError> {
         let query = BookedQuery { key: key.clone(), counted: counted.clone() };
-        let calls = self.members.iter().map(|member| self.post(member, paths::READ_BOOKED_COUNTS, &query));
-        let booked: Vec<Vec<ItemId>> = try_join_all(calls).await?;
-        Ok(booked.into_iter().flatten().collect())
+        let calls = self.members.iter().map(|member| self.call(member, &query));
+        Ok(try_join_all(calls).await?.into_iter().flatten().collect())
     }
 
     /// Sends each home the ids of its books, and returns the responses.
-    async fn read_at_homes<T: DeserializeOwned>(
+    async fn read_at_homes<C: Call>(
         &self,
-        path: &str,
+        query: fn(Vec<ItemId>) -> C,
         items: &BTreeSet<ItemId>,
-    ) -> Result<Vec<T>, CallError> {
+    ) -> Result<Vec<C::Response>, CallError> {
         let mut homes: BTreeMap<&str, (&Member, Vec<ItemId>)> = BTreeMap::new();
         for item in items {
             let home = self.home_of(*item);
             homes.entry(home.name.as_str()).or_insert((home, Vec::new())).1.push(*item);
         }
-        let requests = homes.into_values().map(|(home, items)| async move { self.post(home, path, &items).await });
+        let requests = homes.into_values().map(|(home, items)| async move { self.call(home, &query(items)).await });
         try_join_all(requests).await
     }
 }

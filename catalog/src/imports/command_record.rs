@@ -8,12 +8,12 @@ use super::job::{Job, no_room};
 use super::run::{prepare_undo, read_error, save_result};
 use super::undo::write_error;
 use super::{CheckedFile, Importer, Imports, Plan, Stopped, history};
-use actix_web::web::Bytes;
 use config::Member;
+use domain::Problem;
 use domain::message::ImportError;
-use domain::{Problem, timeouts};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serve::clock;
+use serve::health::ReadReadiness;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use tempfile::TempDir;
@@ -21,7 +21,14 @@ use tokio::fs::{File, OpenOptions};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use uuid::Uuid;
 use wire::import::{ImportOptions, PART_BYTES, Phase, Status, Undo};
-use wire::paths;
+
+wire::calls! {
+    /// Writes a part of a file that the undo needs.
+    pub(crate) struct UploadRecordPart { id: Uuid, file: RecordFile, from: u64 } with part
+        -> () = upload("/internal/imports/{id}/record");
+    /// Stores the status of a command's import.
+    pub(crate) struct RecordImport(Status) -> () = change("/internal/import/record");
+}
 
 /// The command's side.
 pub(crate) struct CommandRecord {
@@ -49,10 +56,10 @@ impl CommandRecord {
             return Ok(());
         }
         let catalogs = &importer.catalogs;
-        let (keeper, _): (_, serde_json::Value) = catalogs.get(&catalogs.members[0], "/readyz").await?;
-        self.send_file(importer, &keeper, &self.log_path(), "changes").await?;
+        let (keeper, _) = catalogs.router.call(&catalogs.members[0], &ReadReadiness).await?;
+        self.send_file(importer, &keeper, &self.log_path(), RecordFile::Changes).await?;
         if !self.job.status().list_digest.is_empty() {
-            self.send_file(importer, &keeper, &history::list_path(&self.job.path()), "list").await?;
+            self.send_file(importer, &keeper, &history::list_path(&self.job.path()), RecordFile::List).await?;
         }
         self.job.record_check(file, 0);
         self.job.update(|status| status.undo = Some(Undo::default()));
@@ -72,31 +79,34 @@ impl CommandRecord {
         true
     }
 
-    async fn send_file(&self, importer: &Importer, to: &Member, source: &Path, name: &str) -> Result<(), Stopped> {
+    async fn send_file(
+        &self,
+        importer: &Importer,
+        to: &Member,
+        source: &Path,
+        file: RecordFile,
+    ) -> Result<(), Stopped> {
         let mut source = File::open(source).await.map_err(read_error)?;
         let mut from = 0;
         loop {
             let mut part = Vec::new();
             let size = (&mut source).take(PART_BYTES as u64).read_to_end(&mut part).await.map_err(read_error)?;
-            let path = format!("{}?file={name}&from={from}", paths::import_record(self.job.status().id));
-            let part = Bytes::from(part);
-            with_retries(|| importer.catalogs.caller.put_bytes::<()>(to, &path, part.clone(), timeouts::REQUEST))
-                .await?;
+            let upload = UploadRecordPart { id: self.job.status().id, file, from, part: part.into() };
+            with_retries(|| importer.catalogs.caller.call(to, &upload)).await?;
             if size < PART_BYTES {
                 return Ok(());
             }
-            from += size;
+            from += size as u64;
         }
     }
 
     async fn send_status(&self, importer: &Importer, to: &Member, phase: Phase) -> Result<(), Stopped> {
-        let status = Status { phase, ..self.job.status() };
-        let path = paths::import_record(status.id);
-        Ok(with_retries(|| importer.catalogs.caller.post::<_, ()>(to, &path, &status, timeouts::REQUEST)).await?)
+        let record = RecordImport(Status { phase, ..self.job.status() });
+        Ok(with_retries(|| importer.catalogs.caller.call(to, &record)).await?)
     }
 }
 
-#[derive(Clone, Copy, Deserialize)]
+#[derive(Clone, Copy, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum RecordFile {
     Changes,

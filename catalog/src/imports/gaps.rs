@@ -4,7 +4,7 @@ use super::catalogs::Catalogs;
 use super::matching::FileKeys;
 use super::{BATCH, part};
 use book_files::{FiledBook, Gaps};
-use serve::CallError;
+use peers::CallError;
 
 impl Catalogs {
     /// Marks the rows whose books the shop does not have.

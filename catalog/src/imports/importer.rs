@@ -10,24 +10,24 @@ use super::Ticket;
 use super::catalogs::Catalogs;
 use super::follow_up::Tags;
 use super::tally::{Effects, Tally, with_effects};
-use actix_web::web::Bytes;
 use book_files::FiledBook;
 use config::Member;
 use domain::message::{ImportError, Message, RowRemark, StockRemark};
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName};
 use futures::future::{join_all, try_join_all};
 use journal::ActorId;
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use replica::HeadsReport;
-use serve::stand_in::{CatalogRouter, Target};
-use serve::{CallError, Caller};
+use peers::stand_in::CatalogRouter;
+use peers::{Attempts, CallError, Caller};
+use replica::ReadHeads;
+use serve::health::ReadReadiness;
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Display;
 use std::time::{Duration, Instant};
 use stock::command::{NewBook, Shelved};
 use tokio::task::JoinHandle;
-use wire::count::{self, BookCount, CountOutcome, CountRequest};
-use wire::paths;
+use wire::call::Effect;
+use wire::calls::{ReadLastId, SetCover};
+use wire::count::{self, BookCount, CountRequest};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 /// Maximum retries for a replica that does not answer, and the delay between them.
@@ -39,6 +39,18 @@ const SYNC_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_DRAWS: usize = 5;
 /// Maximum batches in flight. While a replica writes or propagates one, others wait for its next commit, and the command reads on.
 const MAX_IN_FLIGHT: usize = 4;
+
+wire::calls! {
+    /// Imports checked books at their home. Known books keep their units: for a stock count, the caller sends a count afterwards.
+    pub(crate) struct ImportBooks {
+        books: Vec<NewBook>,
+        by: OperatorName,
+        /// Whether staff have typed the book into a form.
+        typed: bool,
+        /// The number of the supplier from whose list the books are.
+        list: Option<u32>,
+    } -> Shelved = change("/internal/import").timeout(REQUEST_TIMEOUT).for_operators();
+}
 
 /// Why an import stopped before its end.
 #[derive(Debug, thiserror::Error)]
@@ -102,11 +114,9 @@ impl Importer {
         let mut members = members;
         // In the order of env.cfg.
         members.sort_by_key(|member| member.letter);
-        let router = CatalogRouter::new(&caller, &members);
+        let router = CatalogRouter::new(&caller, &members).with_timeout(REQUEST_TIMEOUT);
         for member in &members {
-            let caller = &caller;
-            let probe = |to: Target| async move { caller.get(&to.member, "/readyz", Duration::from_secs(1)).await };
-            let ready: Result<(_, serde_json::Value), _> = router.call(member, probe).await;
+            let ready = router.with_timeout(Duration::from_secs(1)).call(member, &ReadReadiness).await;
             ready.map_err(|error| Stopped(ImportError::ReplicaDown(error.to_string()).into()))?;
         }
         Ok(Self {
@@ -144,11 +154,8 @@ impl Importer {
     /// # Errors
     /// If the home does not answer, or rejects the cover.
     pub(crate) async fn cover(&self, item: ItemId, bytes: Vec<u8>) -> Result<(), CallError> {
-        let (caller, path, bytes) = (&self.catalogs.caller, &paths::item_cover(item), &Bytes::from(bytes));
-        let put = |to: Target| async move {
-            caller.put_bytes::<serde_json::Value>(&to.member, path, bytes.clone(), REQUEST_TIMEOUT).await
-        };
-        self.catalogs.router.call(self.catalogs.home_of(item), put).await.map(drop)
+        let upload = SetCover { id: item, by: OperatorName::default(), picture: bytes.into() };
+        self.catalogs.call(self.catalogs.home_of(item), &upload).await.map(drop)
     }
 
     /// Waits until all books are imported, and then, for a limited time, until every replica has read and shows them.
@@ -226,8 +233,8 @@ impl Importer {
     }
 
     async fn highest(&self) -> Result<Option<ItemId>, CallError> {
-        let calls = self.catalogs.members.iter().map(|member| self.catalogs.get(member, paths::LAST_ID));
-        Ok(try_join_all(calls).await?.into_iter().filter_map(|(_, last)| last).max())
+        let calls = self.catalogs.members.iter().map(|member| self.catalogs.call(member, &ReadLastId));
+        Ok(try_join_all(calls).await?.into_iter().flatten().max())
     }
 
     /// Sends each book to its home, without waiting for the answer.
@@ -238,16 +245,14 @@ impl Importer {
             let home = self.catalogs.home_of(book.id);
             batches.entry(home.name.as_str()).or_insert_with(|| (home.clone(), Vec::new())).1.push(book);
         }
-        let path = self.batch_path();
         let sent =
-            batches.into_values().map(|(home, batch)| send_to_home(self.catalogs.clone(), home, path.clone(), batch));
+            batches.into_values().map(|(home, batch)| send_to_home(self.catalogs.clone(), home, self.batch(batch)));
         let answers = tokio::spawn(join_all(sent.collect::<Vec<_>>()));
         self.in_flight.push_back(Part { extras, answers });
     }
 
-    fn batch_path(&self) -> String {
-        let list = self.list.map_or_default(|number| format!("&list={number}"));
-        format!("{}?by={}{list}", paths::IMPORT_BOOKS, utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC))
+    fn batch(&self, books: Vec<NewBook>) -> ImportBooks {
+        ImportBooks { books, by: self.by.clone(), typed: false, list: self.list }
     }
 
     /// Processes the answers for a batch. Returns the books whose new ids are taken, without those ids.
@@ -308,8 +313,7 @@ impl Importer {
                 force: false,
                 cause: Cause { by: self.by.clone(), way: ChangeKind::Import },
             };
-            let outcomes: Result<BTreeMap<ItemId, CountOutcome>, _> =
-                with_retries(|| self.catalogs.change_at(home, paths::COUNT_SHELF, &request)).await;
+            let outcomes = with_retries(|| self.catalogs.call(home, &request)).await;
             let report = &mut self.tally.count;
             match outcomes {
                 Ok(outcomes) => outcomes.iter().for_each(|(item, outcome)| report.add(*item, outcome)),
@@ -322,10 +326,11 @@ impl Importer {
 
     async fn wait_until_synced(&self) {
         let began = Instant::now();
+        let caller = self.catalogs.caller.with_timeout(REQUEST_TIMEOUT);
         let mut targets: BTreeMap<ActorId, u64> = BTreeMap::new();
         for _ in 0..2 {
             for member in &self.catalogs.members {
-                while let Ok(report) = self.heads(member).await {
+                while let Ok(report) = caller.call(member, &ReadHeads).await {
                     let held = |actor| report.held.heads.get(actor).map_or(0, |head| head.seq);
                     if targets.iter().all(|(actor, seq)| held(actor) >= *seq) || began.elapsed() > SYNC_TIMEOUT {
                         targets.extend(report.held.heads.iter().map(|(actor, head)| (*actor, head.seq)));
@@ -336,31 +341,25 @@ impl Importer {
             }
         }
     }
-
-    async fn heads(&self, of: &Member) -> Result<HeadsReport, CallError> {
-        self.catalogs.caller.get(of, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await
-    }
 }
 
-async fn send_to_home(catalogs: Catalogs, home: Member, path: String, batch: Vec<NewBook>) -> Answer {
-    let shelved = with_retries(|| catalogs.change_at(&home, &path, &batch)).await;
-    Answer { home, batch, shelved }
+async fn send_to_home(catalogs: Catalogs, home: Member, batch: ImportBooks) -> Answer {
+    let shelved = with_retries(|| catalogs.call(&home, &batch)).await;
+    Answer { home, batch: batch.books, shelved }
 }
 
 /// Sends a request, with retries after connection errors.
 pub(super) async fn with_retries<T, F: Future<Output = Result<T, CallError>>>(
     send: impl Fn() -> F,
 ) -> Result<T, CallError> {
-    let mut answer = send().await;
+    let mut attempts = Attempts::new(Effect::Change);
     for _ in 0..RETRIES {
-        let Err(error) = &answer else { break };
-        if !error.worth_another_replica() {
-            break;
+        match send().await.map_err(|error| attempts.record(error)) {
+            Err(error) if error.worth_another_replica() => tokio::time::sleep(RETRY_AFTER).await,
+            answer => return answer,
         }
-        tokio::time::sleep(RETRY_AFTER).await;
-        answer = send().await;
     }
-    answer
+    send().await.map_err(|error| attempts.record(error))
 }
 
 impl From<CallError> for Stopped {

@@ -9,13 +9,14 @@ pub(super) mod titles;
 
 use super::Stopped;
 use super::catalogs::Catalogs;
-use actix_web::web::Bytes;
 use config::Member;
 use domain::message::{ImportError, Message};
 use futures::future::join_all;
 use serve::clock;
+use serve::health::ReadReadiness;
 use std::time::Duration;
-use wire::paths;
+use wire::call::Blob;
+use wire::calls::{ReadSupplierList, StoreSupplierList};
 use wire::readiness::CatalogDetail;
 use wire::supplier_list::SupplierList;
 
@@ -26,8 +27,8 @@ impl Catalogs {
     pub(super) async fn current_list(&self, names: &[String]) -> Result<SupplierList, Stopped> {
         let mut lists: Vec<(u64, Member, &String)> = Vec::new();
         for member in &self.members {
-            let (member, report): (_, serde_json::Value) = self.get(member, "/readyz").await?;
-            let times = CatalogDetail::from_json(&report["detail"]).supplier_lists;
+            let (member, report) = self.router.call(member, &ReadReadiness).await?;
+            let times = CatalogDetail::from_json(&report.detail).supplier_lists;
             lists.extend(
                 names.iter().filter_map(|name| Some((*times.get(&SupplierList::key(name))?, member.clone(), name))),
             );
@@ -36,15 +37,16 @@ impl Catalogs {
         let Some((_, member, name)) = lists.into_iter().max_by_key(|(at_ms, ..)| *at_ms) else {
             return Ok(SupplierList::default());
         };
-        let bytes = self.caller.get_bytes(&member, &paths::supplier_list(name), REQUEST_TIMEOUT).await?;
+        let query = ReadSupplierList { key: SupplierList::key(name) };
+        let Blob(bytes) = self.caller.with_timeout(REQUEST_TIMEOUT).call(&member, &query).await?;
         SupplierList::from_bytes(bytes)
             .ok_or_else(|| Stopped(Message::text(format!("the last list from {name} is damaged"))))
     }
 
     /// One catalog is enough, because the newest list of any counts.
     pub(super) async fn store_list(&self, supplier: &str, list: SupplierList) -> Result<(), Stopped> {
-        let (path, bytes) = (paths::supplier_list(supplier), Bytes::from(list.into_bytes()));
-        let store = |member| self.caller.put_bytes::<()>(member, &path, bytes.clone(), REQUEST_TIMEOUT);
+        let upload = StoreSupplierList { key: SupplierList::key(supplier), list: list.into_bytes().into() };
+        let store = |member| self.caller.call(member, &upload);
         let errors: Vec<_> =
             join_all(self.members.iter().map(store)).await.into_iter().filter_map(Result::err).collect();
         match errors.first() {

@@ -5,10 +5,10 @@ use book_files::{FiledBook, Variant};
 use domain::fold::folded;
 use domain::message::{BookKey, Position, RowRemark};
 use domain::{Condition, Isbn, ItemId, ItemState, offers};
-use serve::CallError;
+use peers::CallError;
 use std::collections::{BTreeMap, BTreeSet};
+use wire::calls::{ReadIsbns, ReadProducts, ReadSkus};
 use wire::import::SameIsbn;
-use wire::paths;
 
 /// The book of the shop that a row is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,9 +61,9 @@ impl Catalogs {
             .flat_map(with_zeros)
             .chain(books.iter().filter_map(|book| book.former_sku.clone()))
             .collect();
-        let isbns = self.find(paths::READ_ISBNS, &isbns).await?;
-        let skus = self.find(paths::READ_SKUS, &skus).await?;
-        let handles = self.find(paths::READ_PRODUCTS, &handles).await?;
+        let isbns = self.find(ReadIsbns, &isbns).await?;
+        let skus = self.find(ReadSkus, &skus).await?;
+        let handles = self.find(ReadProducts, &handles).await?;
         let found = isbns.values().chain(skus.values()).chain(handles.values()).flatten().copied();
         let ids = books.iter().filter_map(|book| book.id).chain(found);
         let states = self.states(&ids.collect()).await?;

@@ -3,14 +3,11 @@
 use book_files::{EarlierColumns, Mapping, ReadOptions};
 use config::{Member, Roster, Tier};
 use domain::message::{ImportError, Message};
-use serve::Caller;
+use peers::Caller;
 use std::path::Path;
-use std::time::Duration;
+use wire::calls::{ReadImportSettings, StoreListLayout};
 use wire::import::{ImportSettings, LayoutRequest, ListLayout, SupplierSettings, Vocabulary};
-use wire::paths::IMPORT_SETTINGS;
 use wire::supplier_list::SupplierList;
-
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The frontends, which alone know the settings.
 #[derive(Clone)]
@@ -95,7 +92,7 @@ impl SettingsSource {
 
     async fn read(&self) -> Option<ImportSettings> {
         for frontend in &self.frontends {
-            if let Ok(settings) = self.caller.get(frontend, IMPORT_SETTINGS, REQUEST_TIMEOUT).await {
+            if let Ok(settings) = self.caller.call(frontend, &ReadImportSettings).await {
                 return Some(settings);
             }
         }
@@ -111,9 +108,9 @@ impl ListSupplier {
     /// Stores the answers about the file's columns. Returns whether the next import has them.
     pub(super) async fn remember_layout(&self) -> bool {
         let Some(layout) = self.new_layout.clone() else { return true };
-        let request = LayoutRequest { supplier: self.name().to_owned(), layout };
+        let request = StoreListLayout(LayoutRequest { supplier: self.name().to_owned(), layout });
         for frontend in &self.source.frontends {
-            if self.source.caller.put::<_, ()>(frontend, IMPORT_SETTINGS, &request, REQUEST_TIMEOUT).await.is_ok() {
+            if self.source.caller.call(frontend, &request).await.is_ok() {
                 return true;
             }
         }

@@ -5,11 +5,10 @@ use super::catalogs::Catalogs;
 use super::importer::with_retries;
 use domain::message::ImportError;
 use domain::timeouts;
-use serve::stand_in::Target;
 use std::pin::pin;
 use std::time::Duration;
 use uuid::Uuid;
-use wire::paths;
+use wire::calls::{EndTurn, RequestTurn};
 
 /// Time between two requests of a waiting import.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
@@ -24,7 +23,8 @@ pub(crate) struct Ticket {
 
 impl Ticket {
     pub(super) fn new(catalogs: Catalogs) -> Self {
-        Self { id: Uuid::new_v4(), catalogs }
+        let router = catalogs.router.with_timeout(timeouts::REQUEST);
+        Self { id: Uuid::new_v4(), catalogs: Catalogs { router, ..catalogs } }
     }
 
     /// Waits for the turn. While other imports come first, `goes_on` decides whether to keep waiting. Returns `false` if it
@@ -69,26 +69,15 @@ impl Ticket {
     }
 
     async fn ask(&self, is_running: bool) -> Result<bool, Stopped> {
-        let Catalogs { members, caller, router } = &self.catalogs;
-        let path = &format!("{}?running={is_running}", self.path());
-        let put = |to: Target| async move { caller.put(&to.member, &to.path(path), &(), timeouts::REQUEST).await };
-        let answer = with_retries(|| router.call(&members[0], put)).await;
-        answer.map(|(_, is_turn)| is_turn).map_err(|error| Stopped(ImportError::QueueDown(error.to_string()).into()))
+        let request = RequestTurn { id: self.id, running: is_running };
+        let answer = with_retries(|| self.catalogs.call(&self.catalogs.members[0], &request)).await;
+        answer.map_err(|error| Stopped(ImportError::QueueDown(error.to_string()).into()))
     }
 
     async fn give_back(&self) {
-        let Catalogs { members, caller, router } = &self.catalogs;
-        let path = &self.path();
-        let delete =
-            |to: Target| async move { caller.delete::<()>(&to.member, &to.path(path), timeouts::REQUEST).await };
-        let given = router.call(&members[0], delete).await;
-        if let Err(error) = given {
+        if let Err(error) = self.catalogs.call(&self.catalogs.members[0], &EndTurn { id: self.id }).await {
             tracing::debug!(%error, "can't release the import lock; it will expire soon");
         }
-    }
-
-    fn path(&self) -> String {
-        paths::import_turn(self.id)
     }
 }
 

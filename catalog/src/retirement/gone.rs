@@ -4,14 +4,14 @@ use super::{refused, starting};
 use crate::peers::Peers;
 use config::{Member, ReplicaName};
 use domain::sale::RecordedSale;
-use domain::{Problem, ProblemKind, timeouts};
+use domain::{Problem, ProblemKind};
 use journal::{ActorId, Head, Held};
-use replica::{CatchUpError, HeadsReport, Published};
-use serve::CallError;
+use peers::CallError;
+use replica::{CatchUpError, HeadsReport, Published, ReadHeads};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use wire::evidence::{LastSales, LastSalesRequest};
-use wire::paths;
+use wire::calls::{IsRetiring, ReopenActor};
+use wire::evidence::LastSalesRequest;
 use wire::retirement::{Ended, RetirementRequest, Stranded};
 
 /// Maximum attempts to reach a replica that is to be retired. A replica that crashed is back within a second.
@@ -39,7 +39,7 @@ impl Answers {
                 Ok(report) => {
                     // Each replica sets its own flag before it asks the others, so of two concurrent retirements at most one
                     // continues.
-                    let under_way = peers.caller.get::<bool>(peer, paths::RETIREMENT_TURN, timeouts::REQUEST).await;
+                    let under_way = peers.caller.call(peer, &IsRetiring).await;
                     if under_way.map_err(|error| missing(peer, &error.to_string()))? {
                         return Err(refused(format!(
                             "another retirement is under way at {}; wait for it to finish",
@@ -72,8 +72,7 @@ impl Answers {
 async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, CatchUpError> {
     let mut attempt = 1;
     loop {
-        let report: Result<HeadsReport, _> = peers.caller.get(peer, paths::JOURNAL_HEADS, timeouts::REQUEST).await;
-        match report {
+        match peers.caller.call(peer, &ReadHeads).await {
             Ok(report) => {
                 peers.links.catch_up_with(peer).await?;
                 return Ok(report);
@@ -226,9 +225,7 @@ pub(super) async fn last_sales(
     let mut from = Some(0);
     while let Some(row) = from {
         let which = LastSalesRequest { actor, after: end.seq, from: row, close };
-        let page: Result<LastSales, _> =
-            peers.caller.post(order, paths::EVIDENCE_SALES, &which, timeouts::AFTER_PURCHASES).await;
-        let page = page.map_err(|error| {
+        let page = peers.caller.call(order, &which).await.map_err(|error| {
             let detail =
                 format!("{} may hold recent sales that no other replica has: {error}. Start it first", order.name);
             Problem::definite(ProblemKind::EvidenceUnavailable, detail)
@@ -241,8 +238,7 @@ pub(super) async fn last_sales(
 
 /// Tells an order replica to accept sales of `actor` again.
 pub(super) async fn reopen(peers: &Peers, order: &Member, actor: ActorId) {
-    let done: Result<(), _> = peers.caller.post(order, paths::REOPEN_ACTOR, &actor, timeouts::REQUEST).await;
-    if let Err(error) = done {
+    if let Err(error) = peers.caller.call(order, &ReopenActor(actor)).await {
         tracing::warn!(order = %order.name, %error, "can't tell the replica to accept sales again; it will resume in a minute");
     }
 }

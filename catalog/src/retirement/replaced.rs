@@ -11,13 +11,10 @@ use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use wire::paths;
 use wire::retirement::{Done, RetirementRequest, taker};
 
 /// The file in the replica's directory, with one actor per line.
 const FILE: &str = "replaced-actors";
-/// Maximum duration of one request: it takes over for two seconds, after it has asked all replicas.
-const REQUEST_TIMEOUT: Duration = Duration::from_mins(1);
 /// The first and the longest pause before another attempt.
 const PAUSE: (Duration, Duration) = (Duration::from_millis(250), Duration::from_mins(1));
 
@@ -90,8 +87,7 @@ async fn ask_to_retire(peers: &Peers, actors: BTreeSet<ActorId>) -> Result<Done,
     let taker = members().find(|member| member.name.as_str() == name).unwrap_or(&peers.me);
     let by = "catalog restore".parse().unwrap_or_default();
     let request = RetirementRequest { replicas, dry_run: false, although_it_answers: false, by, actors };
-    let done: Result<Done, _> = peers.caller.post(taker, paths::RETIRE, &request, REQUEST_TIMEOUT).await;
-    done.map_err(|error| error.to_string())
+    peers.caller.call(taker, &request).await.map_err(|error| error.to_string())
 }
 
 #[cfg(test)]

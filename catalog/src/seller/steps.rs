@@ -9,9 +9,10 @@ use domain::shortage::present_units;
 use domain::waiting::{WaitingAction, WaitingRequest, newest_fill};
 use domain::{Cause, ChangeKind, Problem, ProblemKind};
 use journal::ActorId;
+use peers::Attempts;
 use stock::AdvanceError;
 use stock::command::{Command, Reply};
-use wire::paths;
+use wire::call::Call as _;
 
 impl Seller {
     /// Packs, ships or cancels an order. After an error, nothing has changed.
@@ -60,14 +61,16 @@ impl Seller {
             Err(problem) if problem.kind == ProblemKind::DecidedElsewhere => problem,
             result => return result.map(drop),
         };
+        let mut attempts = Attempts::new(WaitingRequest::ROUTE.effect);
         for peer in self.peers.active_peers() {
-            if self.peers.post::<_, RecordedSale>(peer, paths::WAITING_SALE, request).await.is_ok() {
+            let Err(error) = self.peers.call(peer, request).await else {
                 // If this fails, the entries come with the next push.
                 drop(self.peers.links.catch_up_with(peer).await);
                 return Ok(());
-            }
+            };
+            attempts.record(Problem::from(error));
         }
-        Err(refusal)
+        Err(attempts.record(refusal))
     }
 
     async fn decide_waiting(&self, request: &WaitingRequest, duty: Option<&Duty<'_>>) -> Result<RecordedSale, Problem> {

@@ -6,7 +6,7 @@
 //! even after a restart, and the members in `env.cfg` are always known.
 //!
 //! `supervisor` decides the next step and `listing` validates the list, both without sockets or clocks. `driver` executes the
-//! steps with `session`. The results of calls, retries and readiness are in `serve::Fleet`, not here.
+//! steps with `session`. The results of calls, retries and readiness are in `peers::Fleet`, not here.
 
 mod accepted;
 mod boot;

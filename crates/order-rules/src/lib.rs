@@ -8,6 +8,7 @@ pub mod advance_payment;
 pub mod balances;
 mod batch;
 pub mod buying;
+pub mod calls;
 pub mod comparison;
 pub mod conflicts;
 pub mod corrections;

@@ -3,19 +3,23 @@
 //! No query holds a snapshot for long. Journals only grow, so their pages up to fixed heads belong together, and rows are
 //! independent of each other.
 
+use crate::row_changes::ChangedRows;
 use crate::{ChangesQuery, Fact, Kind, Readers, RowChange, has_table, store};
-use actix_web::web::{Data as AppData, Json};
+use actix_web::web::Data as AppData;
 use backup::Row;
 use journal::{ActorId, Held, Run};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use serve::endpoint::{Endpoint, internal};
-use serve::{Insider, Refusal, input};
+use serve::endpoint::Endpoint;
+use serve::{CallResult, handle};
 use sql::Data;
 use std::collections::BTreeSet;
+use std::time::Duration;
+use wire::call::Call;
 
 /// Maximum entries in a page. An entry can be an invoice or a book with its description.
 const PAGE_SIZE: u32 = 500;
+const TIMEOUT: Duration = Duration::from_mins(1);
 
 /// How a tier exports its data outside the journals.
 #[derive(Clone, Copy, Debug)]
@@ -40,17 +44,21 @@ pub struct Holders {
 }
 
 /// A query of a backup.
-pub trait ExportQuery: Serialize + DeserializeOwned + Send + 'static {
-    const PATH: &'static str;
-    type Reply: Serialize + DeserializeOwned + Send + 'static;
+pub trait ExportQuery: Call + DeserializeOwned {
+    fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Self::Response>;
+}
 
-    fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Self::Reply>;
+wire::calls! {
+    impl OverviewQuery -> Overview = read("/internal/export/overview").timeout(TIMEOUT);
+    impl EntriesQuery -> Option<Run> = read("/internal/export/entries").timeout(TIMEOUT);
+    impl RowsQuery -> Vec<Row> = read("/internal/export/rows").timeout(TIMEOUT);
+    impl ChangesQuery -> Option<ChangedRows> = read("/internal/export/changes").timeout(TIMEOUT);
 }
 
 /// Asks for an [`Overview`].
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct OverviewQuery {}
+pub struct OverviewQuery;
 
 /// What a replica has at one moment.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -88,9 +96,6 @@ pub struct RowsQuery {
 }
 
 impl ExportQuery for OverviewQuery {
-    const PATH: &'static str = "/internal/export/overview";
-    type Reply = Overview;
-
     fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Overview> {
         let held = if has_table(data, "journal")? { store::held(data)? } else { Held::default() };
         let holders = kind.export.layout.filter(|_| !data.is_shared()).map(|layout| layout(data)).transpose()?;
@@ -107,9 +112,6 @@ impl ExportQuery for OverviewQuery {
 }
 
 impl ExportQuery for EntriesQuery {
-    const PATH: &'static str = "/internal/export/entries";
-    type Reply = Option<Run>;
-
     fn run(&self, _: Kind, data: &dyn Data) -> sql::Result<Option<Run>> {
         let last = i64::MAX.unsigned_abs();
         if !has_table(data, "journal")? {
@@ -120,9 +122,6 @@ impl ExportQuery for EntriesQuery {
 }
 
 impl ExportQuery for RowsQuery {
-    const PATH: &'static str = "/internal/export/rows";
-    type Reply = Vec<Row>;
-
     fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Vec<Row>> {
         // PostgreSQL refuses this character in a text, and no key has it.
         let after = self.after.replace('\0', "");
@@ -140,17 +139,15 @@ pub struct Exporter {
 
 /// The endpoints of the queries.
 pub fn export_endpoints() -> Vec<Endpoint> {
-    fn endpoint<Q: ExportQuery>() -> Endpoint {
-        internal(Q::PATH).log_only_failures().post(answer::<Q>)
-    }
-    vec![endpoint::<OverviewQuery>(), endpoint::<EntriesQuery>(), endpoint::<RowsQuery>(), endpoint::<ChangesQuery>()]
+    vec![
+        handle(answer::<OverviewQuery>),
+        handle(answer::<EntriesQuery>),
+        handle(answer::<RowsQuery>),
+        handle(answer::<ChangesQuery>),
+    ]
 }
 
-async fn answer<Q: ExportQuery>(
-    _: Insider,
-    exporter: AppData<Exporter>,
-    query: input::Json<Q>,
-) -> Result<Json<Q::Reply>, Refusal> {
-    let (kind, query) = (exporter.kind, query.into_inner());
-    Ok(Json(exporter.readers.read(move |data| query.run(kind, data)).await?))
+async fn answer<Q: ExportQuery>(exporter: AppData<Exporter>, query: Q) -> CallResult<Q> {
+    let kind = exporter.kind;
+    Ok(exporter.readers.read(move |data| query.run(kind, data)).await?)
 }

@@ -6,7 +6,8 @@
 use crate::{CatchUpError, Links, OpenError, Replica, Setup, Stored};
 use config::Member;
 use journal::Heads;
-use serve::{Caller, Fleet, Readiness};
+use peers::{Caller, Fleet};
+use serve::Readiness;
 use std::time::Duration;
 
 /// Time between two progress messages.

@@ -46,7 +46,7 @@ pub use export::{
     EntriesQuery, Export, ExportQuery, Exporter, Holders, Overview, OverviewQuery, RowsQuery, export_endpoints,
 };
 pub use facts::{FACT_TABLE, Fact, has_table};
-pub use http::{Evidence, HeadsReport, Pushed, endpoints};
+pub use http::{Evidence, HeadsReport, Pushed, ReadEvidence, ReadHeads, endpoints};
 pub use inspect::ChainCheck;
 pub use kind::{Journalled, Kind, SecretCheck};
 pub use link::{CatchUpError, Links, Pushes};

@@ -16,17 +16,18 @@
 //! If two replicas hold different entries at one position, the journal has forked, and its actor is *frozen*: no more
 //! of its entries are accepted. The pull task spreads that news too.
 
-use crate::http::{HeadsReport, MAX_ENTRIES, Pull, Push, Pushed};
+use crate::http::{MAX_ENTRIES, Pull, Push, ReadHeads};
 use crate::{Published, Replica, Stored, WriteError, store};
 use config::Member;
 use domain::timeouts;
 use journal::{ActorId, Frozen, Heads, Held, Run};
-use serve::{CallError, Caller, Fleet, task};
+use peers::{CallError, Caller, Fleet};
+use serve::task;
 use sql::Data;
 use std::iter::once;
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
-use wire::paths;
+use wire::call::Call as _;
 use wire::readiness::{CatchUp, JournalDetail};
 
 /// Time between two comparisons of heads.
@@ -196,7 +197,7 @@ impl<M: Stored> Links<M> {
     async fn catch_up(&self, peer: &Member, earlier: Option<&Published>) -> Result<(), CatchUpError> {
         let name = peer.name.as_str();
         let report_count = self.replica.report_count(name);
-        let report: HeadsReport = self.caller.get(peer, paths::JOURNAL_HEADS, timeouts::REQUEST).await?;
+        let report = self.caller.call(peer, &ReadHeads).await?;
         // The peer may be back although the fleet has not noticed yet.
         self.fleet.worked(&peer.name);
         let theirs = &report.held.heads;
@@ -236,8 +237,8 @@ impl<M: Stored> Links<M> {
                 return Ok(());
             }
             let pull = Pull { held: before.held.pull_positions() };
-            let runs: Vec<Run> = self.caller.post(peer, paths::PULL_JOURNAL, &pull, timeouts::REQUEST).await?;
-            if let Err(error) = self.replica.receive(runs, paths::PULL_JOURNAL).await {
+            let runs = self.caller.call(peer, &pull).await?;
+            if let Err(error) = self.replica.receive(runs, Pull::ROUTE.path).await {
                 tracing::warn!(peer = %peer.name, %error, "can't store the peer's journal entries");
                 return Err(error.into());
             }
@@ -320,8 +321,8 @@ impl<M: Stored> Links<M> {
         if runs.is_empty() {
             return Ok(PushResult::NoProgress);
         }
-        let push = Push { runs };
-        let pushed: Pushed = self.caller.put(peer, self.pushes.path, &push, timeouts::REQUEST).await?;
+        let push = Push { runs, path: self.pushes.path };
+        let pushed = self.caller.call(peer, &push).await?;
         self.replica.report(name, pushed.me, |reach| reach.report(name, &pushed.heads));
         let has_grown = |run: &Run| self.replica.held_by(name, run.actor) > run.after.seq;
         Ok(if push.runs.iter().any(has_grown) { PushResult::Accepted } else { PushResult::NoProgress })

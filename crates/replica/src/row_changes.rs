@@ -56,9 +56,6 @@ pub struct ChangedRows {
 }
 
 impl ExportQuery for ChangesQuery {
-    const PATH: &'static str = "/internal/export/changes";
-    type Reply = Option<ChangedRows>;
-
     fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Option<ChangedRows>> {
         let changes = all(data, PAGE, (self.after.seq, PAGE_SIZE), RowChange::from_row)?;
         let Some(last) = changes.last().filter(|_| changes[0] == self.after).cloned() else { return Ok(None) };

@@ -2,23 +2,22 @@
 
 use crate::checkpoint::Checkpoints;
 use crate::engine::{Engine, Own, Shared};
-use crate::http::{Evidence, HeadsReport};
+use crate::http::{ReadEvidence, ReadHeads};
 use crate::replica::{Peers, Published, Replica};
 use crate::restore::RestoreWatch;
 use crate::{Journalled, OpenError, SizeLimit, Stored, shared, store, witness::WitnessFile, writer::Writer};
 use config::{Member, Paths, StoreAddress};
-use domain::timeouts;
 use futures::future::join_all;
 use journal::{ActorId, Rejoin, Sighting, Tail, Verdict, Witness, judge, rejoin};
 use parking_lot::Mutex;
+use peers::Caller;
 use rusqlite::Connection;
 use serve::command_line::ReplicaConfig;
-use serve::{Caller, Readiness, task};
+use serve::{Readiness, task};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, watch};
-use wire::paths;
 
 /// Maximum queued work of the writer.
 pub(crate) const QUEUE_LENGTH: usize = 16_384;
@@ -243,16 +242,13 @@ async fn all_members_agree(
     let member_count = setup.peers.len() + setup.evidence.len();
     while answers.len() < member_count && began.elapsed() < MAX_WAIT {
         for peer in &setup.peers {
-            if let Ok(report) = caller.get::<HeadsReport>(peer, paths::JOURNAL_HEADS, timeouts::REQUEST).await {
+            if let Ok(report) = caller.call(peer, &ReadHeads).await {
                 let sighting = Sighting::from_peer(actor, &snapshot.held, &report.held, hash_at);
                 answers.insert(peer.name.to_string(), sighting);
             }
         }
         let silent = setup.evidence.iter().filter(|member| !answers.contains_key(member.name.as_str()));
-        let ask = |member| async move {
-            let path = paths::evidence(actor);
-            (member, caller.get::<Evidence>(member, &path, timeouts::AFTER_PURCHASES).await)
-        };
+        let ask = |member| async move { (member, caller.call(member, &ReadEvidence { actor }).await) };
         for (member, answer) in join_all(silent.map(ask).collect::<Vec<_>>()).await {
             if let Ok(evidence) = answer {
                 answers.insert(member.name.to_string(), Sighting { seq: evidence.seq, agrees: true });

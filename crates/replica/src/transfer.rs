@@ -10,8 +10,9 @@ use crate::{Journalled, ReadError, Replica, Setup, Source, Stored, WriterThread,
 use anstream::eprintln;
 use config::Tier;
 use journal::{ActorId, Held, Run};
+use peers::Caller;
+use serve::Readiness;
 use serve::command_line::{Fatal, ReplicaConfig};
-use serve::{Caller, Readiness};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 use tokio::runtime::Handle;

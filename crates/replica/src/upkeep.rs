@@ -6,8 +6,9 @@ use crate::{BackupCommand, Journalled, Setup, Stored};
 use anstream::{eprintln, println};
 use clap::Subcommand;
 use config::ReplicaName;
-use serve::Caller;
+use peers::Caller;
 use serve::command_line::{Fatal, ReplicaConfig, ShopArgs};
+use serve::health::ReadReadiness;
 
 /// The subcommands of every tier with a journal.
 #[derive(Debug, Subcommand)]
@@ -67,7 +68,7 @@ async fn read_everything<S: Stored>(
     data: Journalled,
     tables: impl Fn(ReplicaName) -> S,
 ) -> Result<(), Fatal> {
-    let strangers = config.replicas_with_other_env_cfg().await;
+    let strangers = replicas_with_other_env_cfg(config).await;
     let name = &config.member.name;
     let caller = Caller::new(&config.secrets, name);
     let progress = |entries| eprintln!("{name}: {entries} entries so far");
@@ -87,4 +88,16 @@ async fn read_everything<S: Stored>(
         println!("bookend reload does both.");
     }
     Ok(())
+}
+
+/// Returns the running replicas that have read another env.cfg.
+async fn replicas_with_other_env_cfg(config: &ReplicaConfig) -> Vec<ReplicaName> {
+    let caller = Caller::new(&config.secrets, &config.member.name);
+    let mut others = Vec::new();
+    for member in config.roster.members().iter().filter(|member| member.name != config.member.name) {
+        if caller.call(member, &ReadReadiness).await.is_ok_and(|ready| ready.roster != config.roster.digest()) {
+            others.push(member.name.clone());
+        }
+    }
+    others
 }

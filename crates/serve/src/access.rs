@@ -145,7 +145,7 @@ where
 
 /// Returns the response to a request that must reach no handler: it comes from another version, or belongs at the HTTPS address.
 fn intercept(request: &HttpRequest) -> Option<HttpResponse> {
-    if let Err(problem) = version::check_request(request) {
+    if let Err(problem) = guard::check_version(request) {
         return Some(HttpResponse::from_error(Refusal(problem)));
     }
     let address = https_address(request)

@@ -8,7 +8,7 @@ mod watch;
 
 pub use jump::ClockJump;
 pub(crate) use watch::endpoint;
-pub use watch::{CONFIRM_PATH, jump, watch};
+pub use watch::{jump, watch};
 
 use domain::range::LAST_MS;
 use rustix::time::{ClockId, clock_gettime};

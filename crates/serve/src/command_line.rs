@@ -1,11 +1,9 @@
 //! The common part of all command lines: finds the shop and the replica, runs the command, and sets the exit status.
 
-use crate::health::Ready;
-use crate::{Caller, clock, fence, shared_volume, telemetry};
+use crate::{clock, fence, shared_volume, telemetry};
 use anstream::println;
 use clap::Args;
 use config::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
-use domain::timeouts;
 use futures::future::LocalBoxFuture;
 use std::fs;
 use std::io::{self, StdoutLock, Write};
@@ -88,19 +86,6 @@ impl ReplicaConfig {
             0 => Ok(()),
             count => Err(Fatal::Failed(format!("{}: {count} differences {where_found}", self.member.name))),
         }
-    }
-
-    /// Returns the running replicas that have read another env.cfg.
-    pub async fn replicas_with_other_env_cfg(&self) -> Vec<ReplicaName> {
-        let caller = Caller::new(&self.secrets, &self.member.name);
-        let mut others = Vec::new();
-        for member in self.roster.members().iter().filter(|member| member.name != self.member.name) {
-            let ready: Result<Ready, _> = caller.get(member, "/readyz", timeouts::REQUEST).await;
-            if ready.is_ok_and(|ready| ready.roster != self.roster.digest()) {
-                others.push(member.name.clone());
-            }
-        }
-        others
     }
 }
 

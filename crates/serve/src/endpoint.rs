@@ -107,6 +107,20 @@ impl Endpoint {
         self
     }
 
+    /// Adds the operations of another endpoint with the same path.
+    #[must_use]
+    pub fn and(mut self, other: Self) -> Self {
+        assert_eq!(self.path, other.path);
+        self.operations.extend(other.operations);
+        self
+    }
+
+    /// Removes `scope` from the path, for a router that has the scope already.
+    #[must_use]
+    pub fn within(self, scope: &str) -> Self {
+        Self { path: self.path.strip_prefix(scope).expect("the path is in the scope"), ..self }
+    }
+
     /// Adds GET and HEAD.
     #[must_use]
     pub fn read<F, Args>(self, handler: F) -> Self

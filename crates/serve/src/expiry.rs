@@ -19,7 +19,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// When a request was sent and how long it is valid: `81200+1500`, both in milliseconds, the first as the receiver's uptime.
-pub(crate) const HEADER: &str = "bookend-valid";
+pub const HEADER: &str = "bookend-valid";
 
 /// The time that a purchase had left when the request was sent, in milliseconds.
 const DEADLINE_HEADER: &str = "bookend-deadline";
@@ -68,7 +68,7 @@ pub fn deadline() -> Option<Instant> {
 }
 
 /// Returns the header that passes the deadline of the current task on.
-pub(crate) fn deadline_header() -> Option<(&'static str, u64)> {
+pub fn deadline_header() -> Option<(&'static str, u64)> {
     deadline().map(|deadline| (DEADLINE_HEADER, millis(deadline.saturating_duration_since(Instant::now()))))
 }
 
@@ -79,7 +79,7 @@ pub fn has_passed() -> bool {
 
 /// The uptimes of other replicas. Clones share them.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Uptimes(Arc<Mutex<BTreeMap<ReplicaName, Heard>>>);
+pub struct Uptimes(Arc<Mutex<BTreeMap<ReplicaName, Heard>>>);
 
 #[derive(Clone, Copy, Debug)]
 struct Heard {
@@ -96,17 +96,17 @@ pub(crate) struct Validity {
 
 impl Uptimes {
     /// Stores the uptime that `replica` reported in a response that has arrived.
-    pub(crate) fn heard(&self, replica: &ReplicaName, uptime_ms: u64) {
+    pub fn heard(&self, replica: &ReplicaName, uptime_ms: u64) {
         let heard = Heard { uptime_ms, at: Instant::now() };
         self.0.lock().insert(replica.clone(), heard);
     }
 
-    pub(crate) fn knows(&self, replica: &ReplicaName) -> bool {
+    pub fn knows(&self, replica: &ReplicaName) -> bool {
         self.0.lock().contains_key(replica)
     }
 
     /// Returns the header for a request to `replica` that is sent now with this timeout, or `None` if its uptime is unknown.
-    pub(crate) fn header(&self, replica: &ReplicaName, timeout: Duration) -> Option<String> {
+    pub fn header(&self, replica: &ReplicaName, timeout: Duration) -> Option<String> {
         let lasts = deadline().map_or(timeout, |end| end.saturating_duration_since(Instant::now()).min(timeout));
         let heard = *self.0.lock().get(replica)?;
         Some(format!("{}+{}", heard.uptime_ms.saturating_add(millis(heard.at.elapsed())), millis(lasts)))

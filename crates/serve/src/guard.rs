@@ -8,7 +8,8 @@
 use crate::connection_slots::Connection;
 use crate::reply::ErrorStyle;
 use crate::server::Link;
-use crate::{forwarded, request_id, version};
+use crate::version::{self, VERSION};
+use crate::{forwarded, request_id};
 use actix_web::dev::Payload;
 use actix_web::http::header::{AUTHORIZATION, HeaderMap};
 use actix_web::{FromRequest, HttpRequest, web};
@@ -26,7 +27,7 @@ pub const CLUSTER_HEADER: &str = "bookend-cluster";
 pub const REPLICA_HEADER: &str = "bookend-replica";
 
 /// The header with the time of the last restore that the calling replica knows.
-pub(crate) const RESTORE_HEADER: &str = "bookend-restore";
+pub const RESTORE_HEADER: &str = "bookend-restore";
 
 /// Proof that the caller sent the cluster's id and token, as its replicas do.
 #[derive(Clone, Debug)]
@@ -90,14 +91,14 @@ impl FromRequest for Operator {
 
 /// The callers that an endpoint accepts.
 #[derive(Clone, Copy)]
-enum Audience {
+pub(crate) enum Audience {
     /// Only replicas, which send the cluster's id too.
     Replica,
     /// Also people.
     Operator,
 }
 
-fn authenticate(request: &HttpRequest, audience: Audience) -> Result<(), actix_web::Error> {
+pub(crate) fn authenticate(request: &HttpRequest, audience: Audience) -> Result<(), actix_web::Error> {
     if request.conn_data::<Link>().is_some_and(|link| !link.takes_tokens) {
         let detail = "In a shop on several machines, this works only on one of its machines.";
         return Err(ErrorStyle::from_request(request).refuse(Problem::definite(ProblemKind::NotEncrypted, detail)));
@@ -156,6 +157,20 @@ pub(crate) fn same_cluster(headers: &HeaderMap, secrets: &Secrets) -> Result<boo
     let detail =
         format!("This is a replica of cluster {ours}, not the one you specified. Compare the two env.cfg files.");
     Err(Problem::definite(ProblemKind::WrongCluster, detail))
+}
+
+/// Refuses a replica of this cluster that has another version. The status makes the caller try another replica.
+pub(crate) fn check_version(request: &HttpRequest) -> Result<(), Problem> {
+    let headers = request.headers();
+    let Some(value) = headers.get(CLUSTER_HEADER) else { return Ok(()) };
+    let (cluster, version) = version::split(value.to_str().unwrap_or_default());
+    let is_peer = peer(headers).is_some()
+        && request.app_data::<web::Data<Secrets>>().is_some_and(|secrets| cluster == Some(secrets.cluster));
+    if !is_peer || version == VERSION || request.path() == "/readyz" {
+        return Ok(());
+    }
+    let detail = format!("This replica has version {VERSION}, and its caller {version}. Both need the same version.");
+    Err(Problem::definite(ProblemKind::OtherVersion, detail))
 }
 
 /// Returns the name that the calling replica states, if it is safe to log.

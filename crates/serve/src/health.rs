@@ -2,7 +2,7 @@
 //!
 //! `/healthz` responds while the process runs. `/readyz` states whether the replica is ready for traffic. Each topic that
 //! prevents this (`starting`, `catching-up`, `stopping`) is held and released by the code that knows its state. If a request
-//! names a cluster, `/readyz` checks it, so that no replica mistakes a replica of another cluster for a peer. `fleet` schedules
+//! names a cluster, `/readyz` checks it, so that no replica mistakes a replica of another cluster for a peer. `peers` schedules
 //! the probes. `/readyz` also shows the disk space and the certificate, which never make a replica not ready.
 
 use crate::certificate::{Certificate, CertificateStatus};
@@ -13,9 +13,9 @@ use crate::endpoint::{Endpoint, at};
 use crate::fence::RestoreProof;
 use crate::guard::same_cluster;
 use crate::reply::Refusal;
-use crate::{Caller, telemetry, version};
+use crate::{telemetry, version};
 use actix_web::{HttpRequest, HttpResponse, web};
-use config::{Member, ReplicaName, Roster, Secrets};
+use config::{ReplicaName, Roster, Secrets};
 use parking_lot::Mutex;
 use rustix::io::Errno;
 use serde::{Deserialize, Serialize};
@@ -277,6 +277,12 @@ impl fmt::Debug for Readiness {
 /// The media type of `/metrics`, the text format of Prometheus.
 pub const METRICS: &str = "text/plain; version=0.0.4; charset=utf-8";
 
+wire::calls! {
+    pub struct ReadHealth -> Up = get("/healthz");
+    /// Fails with 503 if the replica is not ready.
+    pub struct ReadReadiness -> Ready = get("/readyz");
+}
+
 /// The endpoints of every server.
 pub fn endpoints() -> Vec<Endpoint> {
     vec![at("/healthz").read(healthz), at("/readyz").read(readyz), at("/metrics").read(render), clock::endpoint()]
@@ -313,14 +319,6 @@ fn check_access(request: &HttpRequest, secrets: &Secrets) -> Result<(), domain::
         crate::guard::check_token(request.headers(), secrets)
     } else {
         Ok(())
-    }
-}
-
-impl Ready {
-    /// Asks a replica with the cluster's token; `None` if it does not answer, or has other secrets.
-    pub async fn fetch(caller: &Caller, member: &Member, timeout: Duration) -> Option<Self> {
-        let answer = tokio::time::timeout(timeout, caller.probe(member)).await.ok()?.ok()?;
-        serde_json::from_slice(&answer.body).ok()
     }
 }
 

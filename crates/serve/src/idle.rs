@@ -14,7 +14,7 @@ use tokio::sync::Notify;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 /// The header of calls that do not wake their receiver.
-pub(crate) const HEADER: &str = "bookend-idle";
+pub const HEADER: &str = "bookend-idle";
 /// Time without work after which a process is idle, in seconds.
 const IDLE_AFTER_S: u64 = 4;
 /// The factor by which an idle process lengthens its pauses.
@@ -81,7 +81,7 @@ pub fn wake() {
 }
 
 /// Whether the calls of this process wake their receivers.
-pub(crate) fn wakes_others() -> bool {
+pub fn wakes_others() -> bool {
     ACTIVITY.get().is_none_or(|activity| activity.is_recent(&activity.visit_s))
 }
 

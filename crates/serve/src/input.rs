@@ -55,8 +55,7 @@ impl<T: DeserializeOwned + 'static> FromRequest for Json<T> {
     type Future = LocalBoxFuture<'static, Result<Self, Self::Error>>;
 
     fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
-        let is_json = |media: &str| media.eq_ignore_ascii_case("application/json") || media.ends_with("+json");
-        read(request, payload, "application/json", is_json, |body| parse_json(body).map(Self))
+        read_json(request, payload, |body| parse_json(body).map(Self))
     }
 }
 
@@ -78,6 +77,15 @@ impl<T: DeserializeOwned> FromRequest for Query<T> {
         let parsed = parse_pairs(request.query_string().as_bytes());
         ready(parsed.map(Self).map_err(|problem| ErrorStyle::from_request(request).refuse(problem)))
     }
+}
+
+pub(crate) fn read_json<T: 'static>(
+    request: &HttpRequest,
+    payload: &mut Payload,
+    parse: fn(&[u8]) -> Result<T, Problem>,
+) -> LocalBoxFuture<'static, Result<T, actix_web::Error>> {
+    let is_json = |media: &str| media.eq_ignore_ascii_case("application/json") || media.ends_with("+json");
+    read(request, payload, "application/json", is_json, parse)
 }
 
 fn read<T: 'static>(

@@ -1,17 +1,14 @@
-//! The common parts of all servers: telemetry, health, limits, authentication between tiers, calls, graceful shutdown, the
-//! clock.
+//! The common parts of all servers: telemetry, health, limits, authentication between tiers, graceful shutdown, the clock.
 //!
 //! A tier adds its routes and decisions. Nothing here depends on books or orders. The messages are in `wire`, the list of
-//! replicas is in `config`.
+//! replicas is in `config`, and their client is in `peers`.
 //!
-//! Servers: [`Server`] with [`reply`], [`input`], [`params`], [`intent`], [`origin`], [`forwarded`], [`guard`], [`health`],
-//! [`request_id`], [`telemetry`]. Clients: [`Caller`], [`Fleet`], [`BatchQueue`], [`RetryBudget`]. Command lines: [`command_line`].
+//! Servers: [`Server`] with [`call`], [`reply`], [`input`], [`params`], [`intent`], [`origin`], [`forwarded`], [`guard`], [`health`],
+//! [`request_id`], [`telemetry`]. Command lines: [`command_line`].
 
 mod access;
 mod arriving;
-pub mod batch_queue;
-pub mod budget;
-pub mod caller;
+pub mod call;
 pub mod certificate;
 pub mod clock;
 pub mod command_line;
@@ -20,7 +17,6 @@ pub mod disk;
 pub mod endpoint;
 pub mod expiry;
 pub mod fence;
-pub mod fleet;
 pub mod forwarded;
 mod framing;
 pub mod guard;
@@ -42,21 +38,17 @@ pub mod request_id;
 pub mod server;
 mod shared_addresses;
 mod shared_volume;
-pub mod stand_in;
 pub mod telemetry;
-mod tls;
+pub mod tls;
 mod unread;
 pub mod version;
 
 pub use access::LogOnlyFailures;
 pub use arriving::arrives_within;
-pub use batch_queue::{BatchLimits, BatchQueue};
-pub use budget::RetryBudget;
-pub use caller::{CallError, Caller};
+pub use call::{CallResult, RawResponse, handle};
 pub use certificate::{Certificate, CertificateError};
 pub use config::ShopUrl;
 pub use connection_slots::is_crowded;
-pub use fleet::{Fleet, Seen, State};
 pub use guard::{Insider, Operator, OwnMachine};
 pub use handler::get_or_head;
 pub use health::Readiness;

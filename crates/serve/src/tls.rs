@@ -85,7 +85,7 @@ pub(crate) fn server(secrets: &Secrets, address: &Host) -> ServerConfig {
 }
 
 /// The configuration of a client, which accepts only servers of the cluster.
-pub(crate) fn client(secrets: &Secrets) -> ClientConfig {
+pub fn client(secrets: &Secrets) -> ClientConfig {
     let authority = Authority::from_secrets(secrets);
     let Identity { chain, key } = authority.issue(None);
     let mut config = ClientConfig::builder_with_provider(cryptography())

@@ -6,11 +6,7 @@
 //!
 //! People and scripts name no replica, and need no version. `/readyz` answers every version, for `bookend status`.
 
-use crate::CallError;
-use crate::guard::{self, CLUSTER_HEADER};
-use actix_web::{HttpRequest, web};
-use config::{ClusterId, Member, Secrets};
-use domain::{Problem, ProblemKind};
+use config::ClusterId;
 
 /// The version of this program. `packaging/release` adds the commit.
 pub const VERSION: &str = match option_env!("BOOKEND_VERSION") {
@@ -19,47 +15,22 @@ pub const VERSION: &str = match option_env!("BOOKEND_VERSION") {
 };
 
 /// The header of a response with the server's version.
-pub(crate) const HEADER: &str = "bookend-version";
+pub const HEADER: &str = "bookend-version";
 
 /// The version of a replica that names none.
-const UNNAMED: &str = "0.7.0 or earlier";
+pub const UNNAMED: &str = "0.7.0 or earlier";
 
 pub(crate) fn unnamed() -> String {
     UNNAMED.to_owned()
 }
 
-/// Returns the value of [`CLUSTER_HEADER`] in a replica's calls.
-pub(crate) fn append_to(cluster: ClusterId) -> String {
+/// Returns the value of the cluster's header in a replica's calls.
+pub fn append_to(cluster: ClusterId) -> String {
     format!("{cluster}/{VERSION}")
 }
 
-/// Splits the value of [`CLUSTER_HEADER`] into the cluster's id, if it is valid, and the caller's version.
+/// Splits the value of the cluster's header into the cluster's id, if it is valid, and the caller's version.
 pub(crate) fn split(value: &str) -> (Option<ClusterId>, &str) {
     let (cluster, version) = value.split_once('/').unwrap_or((value, UNNAMED));
     (cluster.parse().ok(), version)
-}
-
-/// Refuses a replica of this cluster that has another version. The status makes the caller try another replica.
-pub(crate) fn check_request(request: &HttpRequest) -> Result<(), Problem> {
-    let headers = request.headers();
-    let Some(value) = headers.get(CLUSTER_HEADER) else { return Ok(()) };
-    let (cluster, version) = split(value.to_str().unwrap_or_default());
-    let is_peer = guard::peer(headers).is_some()
-        && request.app_data::<web::Data<Secrets>>().is_some_and(|secrets| cluster == Some(secrets.cluster));
-    if !is_peer || version == VERSION || request.path() == "/readyz" {
-        return Ok(());
-    }
-    let detail = format!("This replica has version {VERSION}, and its caller {version}. Both need the same version.");
-    Err(Problem::definite(ProblemKind::OtherVersion, detail))
-}
-
-/// Checks that a response with this status and [`HEADER`] comes from a replica of this version.
-pub(crate) fn check_response(to: &Member, status: u16, version: Option<&str>) -> Result<(), CallError> {
-    let version = match version {
-        Some(VERSION) => return Ok(()),
-        Some(other) => other,
-        None if status == 403 => UNNAMED,
-        None => return Err(CallError::malformed(to, &format!("it has status {status}, and names no version"))),
-    };
-    Err(CallError::OtherVersion { to: to.name.clone(), version: version.to_owned() })
 }

@@ -20,16 +20,14 @@ pub struct ChangeQuery {
 }
 
 /// A note for a change that no other journal entry describes.
-///
-/// `T` is the type of its text: any string for the sender, and the journal's checked text for the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct NoteRequest<T> {
+pub struct NoteRequest {
     /// The cause of the change.
     pub cause: Cause,
     /// The book, if it is about one.
     pub item: Option<ItemId>,
-    pub text: T,
+    pub text: String,
     pub note: Option<Note>,
 }
 

@@ -37,23 +37,6 @@ pub struct StockAdjustment {
     pub by: OperatorName,
 }
 
-/// A book that a frontend adds. A catalog reads it as a book of an import, which may have more fields.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct BookAddition<'a> {
-    pub id: ItemId,
-    /// Its title, topic and price.
-    pub fields: AddedFields<'a>,
-    pub units: u64,
-}
-
-/// The fields of a [`BookAddition`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct AddedFields<'a> {
-    pub title: &'a str,
-    pub topic: &'a str,
-    pub cost: Money,
-}
-
 /// Archives books, or brings them back. A repetition changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

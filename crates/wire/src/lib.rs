@@ -1,10 +1,12 @@
 //! The messages between tiers: carts and their layout, searches, changes of books and orders, imports, and retirements.
 //!
-//! [`paths`] has their addresses. The crate has no input or output. The values in the messages are those of `domain`.
+//! [`mod@calls`] gives each its path, response and timeout. The crate has no input or output. The values in the messages are those of `domain`.
 
 pub mod alarms;
 pub mod balance;
 pub mod book;
+pub mod call;
+pub mod calls;
 pub mod cart;
 pub mod change;
 pub mod count;
@@ -13,8 +15,6 @@ pub mod evidence;
 pub mod handover;
 pub mod import;
 pub mod item;
-pub mod order;
-pub mod paths;
 pub mod promotion;
 pub mod readiness;
 pub mod retirement;

@@ -206,7 +206,7 @@ async fn import(
     let (outcomes, next) = if is_preview {
         (Box::pin(till.preview(&file)).await?, None)
     } else {
-        let partly = |problem: Problem| Problem { definite: problem.status < 500, ..problem };
+        let partly = |problem: Problem| Problem { definite: problem.definite && problem.status < 500, ..problem };
         let part = Box::pin(till.import(&file, start, &by)).await.map_err(partly)?;
         (part.outcomes, part.next)
     };

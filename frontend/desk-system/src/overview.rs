@@ -18,8 +18,8 @@ use desk_frame::access::{AdministratorEvents, Desk, Seller};
 use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::{ItemId, Problem};
 use map::{Map, per_second, tenths};
+use peers::State;
 use serde::Deserialize;
-use serve::State;
 use serve::recent::{self, HISTORY_S, PerSecond, Responses, WINDOW_S};
 use shop::system::health::{frozen_journals, stranded};
 use state::{ShopState, Summary};
@@ -92,7 +92,7 @@ impl Overview {
         let map = Map::new(texts, system, &operations.frontends.view(), &events);
         let (catalogs, orders) = (system.clients.catalogs.fleet(), system.clients.orders.fleet());
         let reports_outage =
-            |seen: &serve::Seen| seen.state == State::Ready && CatalogDetail::reports_outage(&seen.detail);
+            |seen: &peers::Seen| seen.state == State::Ready && CatalogDetail::reports_outage(&seen.detail);
         let (carts, size) = (system.clients.objects.fleet().view(), system.clients.objects.quorum_size());
         let absent_carts = carts.iter().filter(|seen| seen.state != State::Ready).count();
         let state = ShopState {

@@ -15,8 +15,8 @@ pub(crate) use leaving::{
 };
 
 use domain::NotValid;
+use peers::State;
 use placement::Moves;
-use serve::State;
 use shop::system::census::ReplicaStatus;
 use std::str::FromStr;
 use strum::{Display, EnumIter, IntoEnumIterator as _, IntoStaticStr};

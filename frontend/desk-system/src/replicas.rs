@@ -14,14 +14,16 @@ use config::{ReplicaName, Tier};
 use desk_frame::access::{Administrator, AdministratorEvents, Desk};
 use desk_frame::page::{DeskFrame, PageResult, Section, ok_page};
 use domain::{Problem, ProblemKind};
+use peers::Fleet;
 use serde::Deserialize;
-use serve::{Fleet, clock};
+use serve::clock;
 use shop::system::census::ReplicaStatus;
 use shop::system::health::{MachineText, Replica, describe_machines, for_operators};
 use spread::Spread;
 use text::{Link, Texts};
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::visitor;
+use wire::calls::ListStranded;
 use wire::cart::Layouts;
 use wire::retirement::Stranded;
 
@@ -161,7 +163,7 @@ pub(crate) async fn list(Administrator(desk): Administrator, system: Data<System
         tiers,
         machines: describe_machines(texts, members, |_, ip| ip.to_string()),
         wrong: written.err(),
-        stranded: system.clients.catalogs.stranded().await.ok(),
+        stranded: system.clients.catalogs.read(&ListStranded).await.ok(),
     };
     ok_page(&page)
 }

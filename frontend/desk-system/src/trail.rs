@@ -5,7 +5,7 @@
 //! within a second, only the last is followed. Otherwise the trails of a busy shop would disappear before an operator saw them.
 
 use parking_lot::Mutex;
-use serve::{Seen, State};
+use peers::{Seen, State};
 use std::collections::{BTreeMap, VecDeque};
 use wire::readiness::JournalDetail;
 

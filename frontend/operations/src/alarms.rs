@@ -33,9 +33,10 @@ use exchange::{LocalStatus, RecordFile};
 use fault::{Fault, Translations};
 use observation::{Observation, Replica};
 use parking_lot::Mutex;
+use peers::Seen;
+use peers::stand_in::stand_in_for;
 use record::{Channel, Record};
-use serve::stand_in::stand_in_for;
-use serve::{Readiness, Seen, clock, task};
+use serve::{Readiness, clock, task};
 use shop::Shop;
 use std::sync::Arc;
 use std::time::Duration;
@@ -279,7 +280,7 @@ impl Alarms {
         let own = Replica {
             machine: machine(self.config.member()),
             name: self.config.name().clone(),
-            state: serve::State::Ready,
+            state: peers::State::Ready,
             stand_in: None,
             disk: self.readiness.disk(),
             certificate: self.readiness.certificate(),
@@ -350,10 +351,10 @@ impl Alarms {
 }
 
 /// A replica stays ready while PostgreSQL fails, because no other could do better. But it sells nothing.
-fn working_state(state: serve::State, detail: &serde_json::Value) -> serve::State {
+fn working_state(state: peers::State, detail: &serde_json::Value) -> peers::State {
     match state {
-        serve::State::Ready if JournalDetail::from_json(detail).database_fails => {
-            serve::State::NotReady("PostgreSQL does not answer, or takes no writes".into())
+        peers::State::Ready if JournalDetail::from_json(detail).database_fails => {
+            peers::State::NotReady("PostgreSQL does not answer, or takes no writes".into())
         }
         other => other,
     }

@@ -23,7 +23,6 @@ use backup::status::BackupStatus;
 use config::{BackupSettings, Member, ReplicaName};
 use domain::Problem;
 use futures::future::join_all;
-use http::BackupRequest;
 use parking_lot::Mutex;
 use serve::{clock, task};
 use settings::Setting;
@@ -38,8 +37,6 @@ use tokio::time::timeout;
 
 /// Maximum wait for the disk. After it, what was read last still counts.
 const DISK_TIMEOUT: Duration = Duration::from_secs(1);
-/// Timeout of a call to another frontend, which may wait for its disk.
-const CALL_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What is wrong with the backups.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -168,8 +165,7 @@ impl Backups {
     pub async fn request(&self, key: &str) -> Result<(), Problem> {
         let earlier = self.frontends.others_up().into_iter().filter(|other| other.name < *self.config.name());
         if let Some(first) = earlier.min_by_key(|other| other.name.clone()) {
-            let request = BackupRequest { key: key.to_owned() };
-            match self.frontends.caller().post(&first, http::PATH, &request, CALL_TIMEOUT).await {
+            match self.frontends.caller().call(&first, &http::RequestBackup { key: key.to_owned() }).await {
                 Err(error) if error.definite() => tracing::warn!(%error, "this frontend is making the backup instead"),
                 result => return Ok(result?),
             }
@@ -187,7 +183,7 @@ impl Backups {
     /// Reads this machine's disk, and the reports of the other frontends.
     async fn refresh(&self) {
         let ask = |member: Member| async move {
-            let report = self.frontends.caller().get(&member, http::PATH, CALL_TIMEOUT).await.ok();
+            let report = self.frontends.caller().call(&member, &http::ReadBackups).await.ok();
             (member.name, report)
         };
         let (answers, ()) = futures::join!(join_all(self.frontends.others_up().into_iter().map(ask)), self.read_disk());

@@ -7,6 +7,7 @@ use std::process::Stdio;
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
 use uuid::Uuid;
+use wire::calls::{BeginCovers, CancelImport};
 
 pub struct CoverFetcher {
     pub(crate) config: Config,
@@ -19,7 +20,7 @@ impl CoverFetcher {
     /// # Errors
     /// If the catalog does not know the import or does not answer, or if the command can't be started.
     pub async fn start(&self, catalog: &str, import: Uuid) -> Result<(), Problem> {
-        if !self.catalogs.begin_covers(catalog, import).await? {
+        if !self.catalogs.call_at(catalog, &BeginCovers { id: import }).await? {
             return Ok(());
         }
         let child = self.config.own_command().and_then(|mut command| {
@@ -29,7 +30,7 @@ impl CoverFetcher {
         let mut child = match child {
             Ok(child) => child,
             Err(error) => {
-                self.catalogs.cancel_import(catalog, import).await?;
+                self.catalogs.call_at(catalog, &CancelImport { id: import }).await?;
                 let detail = format!("The program that fetches covers can't be started: {error}.");
                 return Err(Problem::definite(ProblemKind::Internal, detail));
             }
@@ -40,7 +41,7 @@ impl CoverFetcher {
             if !status.as_ref().is_ok_and(std::process::ExitStatus::success) {
                 tracing::warn!(?status, %import, "the command that fetches covers ended early");
                 // Staff can then start it again at once.
-                drop(catalogs.cancel_import(&catalog, import).await);
+                drop(catalogs.call_at(&catalog, &CancelImport { id: import }).await);
             }
         });
         Ok(())

@@ -5,7 +5,7 @@
 
 use crate::Config;
 use config::{Member, Roster, Tier};
-use serve::{Caller, Fleet, Seen, State};
+use peers::{Caller, Fleet, Seen, State};
 use std::sync::Arc;
 use tokio::sync::watch;
 

@@ -19,8 +19,9 @@ use frontends::Frontends;
 use offsite_copy::OffsiteCopy;
 use order_webhook::OrderWebhook;
 pub use order_webhook::describe_webhooks;
+use peers::Caller;
 use serve::endpoint::Endpoint;
-use serve::{Caller, Readiness, task};
+use serve::{Readiness, task};
 use shop::Shop;
 use std::sync::Arc;
 use tier_clients::Clients;
@@ -92,7 +93,7 @@ async fn mark_shop(shop: Arc<Shop>, mark: ShopMark) {
     }
 }
 
-/// Returns the endpoints for other frontends, within the scope `/internal`. They need [`Operations`] as application data.
+/// Returns the endpoints for other frontends. They need [`Operations`] as application data.
 pub fn endpoints() -> Vec<Endpoint> {
     [alarms::endpoint(), offsite_copy::endpoint(), offsite_copy::recovery::endpoint()]
         .into_iter()

@@ -16,7 +16,6 @@ pub use report::{OffsiteFault, Report};
 use crate::backups::Backups;
 use crate::frontends::Frontends;
 use crate::{Config, Operations};
-use actix_web::HttpResponse;
 use actix_web::web::Data;
 use config::Member;
 use futures::future::join_all;
@@ -24,8 +23,8 @@ use offsite::job::{Job, OffsiteDetail, Outcome};
 use offsite::records::{Backlog, Records};
 use offsite::{Bucket, names};
 use parking_lot::Mutex;
-use serve::endpoint::{Endpoint, internal};
-use serve::{Insider, clock, idle};
+use serve::endpoint::Endpoint;
+use serve::{clock, handle, idle};
 use settings::Setting;
 use settings::checklist::Mark;
 use shop::Shop;
@@ -52,7 +51,6 @@ const LAST_TIMEOUT: Duration = Duration::from_secs(6);
 /// Maximum time for the test of a bucket, while an administrator waits at the desk.
 const TEST_TIMEOUT: Duration = Duration::from_secs(20);
 const CALL_TIMEOUT: Duration = Duration::from_secs(2);
-const PATH: &str = "/internal/offsite";
 
 /// Where the off-site copy is set up.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -294,8 +292,7 @@ impl OffsiteCopy {
     }
 
     async fn ask_others(&self) {
-        let ask =
-            async |member: Member| self.frontends.caller().get::<Option<Report>>(&member, PATH, CALL_TIMEOUT).await;
+        let ask = async |member: Member| self.frontends.caller().call(&member, &ReadOffsiteReport).await;
         let answers = join_all(self.frontends.others_up().into_iter().map(ask)).await;
         let before = self.report();
         answers.into_iter().flatten().flatten().for_each(|other| self.report.lock().merge(other));
@@ -355,8 +352,11 @@ pub const fn explain(texts: Texts, cause: Cause) -> &'static str {
     }
 }
 
-/// The endpoint at which other frontends get the report, within the scope `/internal`.
+wire::calls! {
+    struct ReadOffsiteReport -> Option<Report> = get("/internal/offsite").timeout(CALL_TIMEOUT);
+}
+
+/// The endpoint at which other frontends get the report.
 pub(crate) fn endpoint() -> Endpoint {
-    let report = async |operations: Data<Operations>, _: Insider| HttpResponse::Ok().json(operations.offsite.report());
-    internal("/offsite").log_only_failures().read(report)
+    handle(async |operations: Data<Operations>, _: ReadOffsiteReport| Ok(operations.offsite.report()))
 }

@@ -18,6 +18,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tier_clients::catalogs::Catalogs;
+use wire::calls::CountSamples;
 
 /// A change at another frontend is visible here after at most this time.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
@@ -212,7 +213,7 @@ impl PageStore {
         };
         if !known.is_some_and(is_current)
             && !self.catalogs.fleet().ready().is_empty()
-            && let Ok(counts) = self.catalogs.samples().await
+            && let Ok(counts) = self.catalogs.read(&CountSamples).await
         {
             let mut state = self.state.lock();
             state.samples = Some((counts.on_sale >= MIN_SAMPLES, Reading { at: Instant::now(), edits }));

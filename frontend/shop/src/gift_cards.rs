@@ -24,6 +24,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
 use wire::balance::BalanceStates;
+use wire::calls::ReadBalances;
 
 /// Why a customer can't use a card. The texts are those of the API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -121,7 +122,7 @@ impl GiftCards {
     }
 
     pub(crate) async fn states(&self, ids: &[BalanceId]) -> Result<BalanceStates, Problem> {
-        let states = self.catalogs.balances(ids).await?;
+        let states = self.catalogs.read(&ReadBalances(ids.to_vec())).await?;
         Ok(BalanceStates { is_available: states.is_available && !self.is_frozen(), ..states })
     }
 
@@ -129,7 +130,7 @@ impl GiftCards {
     pub async fn balances(&self, ids: &[BalanceId]) -> Result<BTreeMap<BalanceId, Balance>, Problem> {
         let mut balances = BTreeMap::new();
         for ids in ids.chunks(wire::balance::MAX_BALANCES) {
-            balances.extend(self.catalogs.balances(ids).await?.balances);
+            balances.extend(self.catalogs.read(&ReadBalances(ids.to_vec())).await?.balances);
         }
         Ok(balances)
     }

@@ -5,13 +5,11 @@
 mod buy;
 mod carts;
 mod import_settings;
-mod invitation;
 mod keyed;
 mod lookup;
 pub mod openapi;
 mod products;
 mod push;
-mod sample_shop;
 mod search;
 mod users;
 mod v1;
@@ -20,19 +18,19 @@ mod whose;
 use actix_web::HttpResponse;
 use actix_web::http::header;
 use actix_web::web::{Bytes, Data, ServiceConfig};
+use domain::Problem;
 use openapi::{by_title, classic as docs};
-use serve::ClassicRefusal;
-use serve::endpoint::{self, Endpoint, at, classic, internal};
+use serve::endpoint::{self, Endpoint, at, classic};
+use serve::{ClassicRefusal, handle};
 use shop::Shop;
+use shop::admin::sample_shop::is_sample_shop;
 use shop::books::browse::Found;
+use shop::people::accounts::invitation;
 use std::pin::Pin;
 use web::{headers, visitor};
-use wire::paths;
+use wire::call::SCOPE;
+use wire::calls::{IsSampleShop, ReadInvitation};
 
-/// Where `bookend up` asks for the link that creates the first administrator.
-pub const INVITATION_PATH: &str = "/internal/invitation";
-/// Where the sample client of `./runme.sh` asks whether it may buy.
-pub const SAMPLE_SHOP_PATH: &str = "/internal/sample-shop";
 /// Maximum size of a push from another replica, in bytes.
 const PUSH_BYTES: usize = 4 * 1024 * 1024;
 
@@ -55,23 +53,20 @@ pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, scopes: Scopes) {
 
 /// All endpoints of the APIs, by path prefix. A router has each prefix once, so the arguments add those of other crates.
 pub fn scopes(more_v1: Vec<Endpoint>, more_internal: Vec<Endpoint>) -> Scopes {
-    let internal = internal_endpoints().into_iter().chain(more_internal).collect();
-    [
-        ("/api/v1", v1::endpoints().into_iter().chain(more_v1).collect()),
-        ("", classic_endpoints()),
-        (paths::SCOPE, internal),
-    ]
+    let internal =
+        internal_endpoints().into_iter().chain(more_internal).map(|endpoint| endpoint.within(SCOPE)).collect();
+    [("/api/v1", v1::endpoints().into_iter().chain(more_v1).collect()), ("", classic_endpoints()), (SCOPE, internal)]
 }
 
 fn internal_endpoints() -> Vec<Endpoint> {
     vec![
-        internal(paths::within_scope(paths::PUSH_ITEMS)).body_up_to(PUSH_BYTES).post(push::items),
-        internal(paths::within_scope(paths::EXCHANGE_SIGN_OUTS)).body_up_to(PUSH_BYTES).post(push::sign_outs),
-        internal(paths::within_scope(INVITATION_PATH)).read(invitation::issue),
-        internal(paths::within_scope(SAMPLE_SHOP_PATH)).read(sample_shop::show),
-        internal(paths::within_scope(paths::IMPORT_SETTINGS))
-            .read(import_settings::read)
-            .put(import_settings::store_layout),
+        handle(push::items).body_up_to(PUSH_BYTES),
+        handle(push::sign_outs).body_up_to(PUSH_BYTES),
+        handle(import_settings::read).and(handle(import_settings::store_layout)),
+        handle(async |shop: Data<Shop>, _: ReadInvitation| {
+            Ok(invitation::issue(&shop).await.map_err(Problem::from)?)
+        }),
+        handle(async |shop: Data<Shop>, _: IsSampleShop| Ok(is_sample_shop(&shop).await?)),
     ]
 }
 

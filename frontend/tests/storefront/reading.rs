@@ -92,7 +92,7 @@ async fn a_push_shows_at_once_in_lookup_and_search() {
     for part in pushed.parts.values_mut() {
         *part = Part { seq: part.seq + 1, net: 3 };
     }
-    assert_eq!(stage.push(&[pushed]).await.status, 204);
+    assert_eq!(stage.push(&[pushed]).await.status, 200);
     assert_eq!(count(&stage.get("/lookup?id=1").await.body), 3);
     assert_eq!(count(&stage.get("/search?topic=distributed%20systems").await.body), 3);
 }
@@ -116,7 +116,7 @@ async fn only_replicas_of_this_cluster_may_push() {
 async fn a_large_push_is_accepted_but_a_large_purchase_is_not() {
     let stage = Stage::open().await;
     let states: Vec<_> = (1..=500).map(|id| book(id, &"long ".repeat(100), "novels", 100, 1)).collect();
-    assert_eq!(stage.push(&states).await.status, 204);
+    assert_eq!(stage.push(&states).await.status, 200);
 }
 
 #[actix_web::test]

@@ -17,20 +17,17 @@ use crate::failure_log::log_failed_call;
 use crate::replicas::Replicas;
 use crate::round_robin::{RoundRobin, Traffic};
 use config::{Member, ReplicaName, Tier};
-use domain::item::TopicCount;
 use domain::timeouts::{self, Patience};
 use domain::{ItemId, ItemState, Problem, ProblemKind};
 use parking_lot::Mutex;
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use serde::Serialize;
-use serde::de::DeserializeOwned;
-use serve::fleet::abandon_when;
-use serve::stand_in::CatalogRouter;
-use serve::{CallError, Caller, Fleet};
+use peers::fleet::abandon_when;
+use peers::stand_in::CatalogRouter;
+use peers::{Attempts, CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use wire::book::CodeMatch;
-use wire::paths;
+use wire::call::{Call, Effect};
+use wire::calls::{ReadCode, ReadHandle, ReadHolders, ReadIsbns, ReadItems, ReadSkus};
 use wire::search::{SearchRequest, SearchResult};
 
 /// Maximum wait if no catalog is ready: a restarted one is noticed within this time.
@@ -75,7 +72,7 @@ impl Catalogs {
     pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
         let metric = "frontend_replica_reads_total";
         let router = CatalogRouter::new(caller, &members);
-        let replicas = Replicas::watch(Tier::Catalog, caller, members, paths::READ_ITEMS, timeouts::REQUEST, metric);
+        let replicas = Replicas::watch(Tier::Catalog, caller, members, ReadItems, metric);
         Self { replicas, round_robin: Mutex::default(), router }
     }
 
@@ -141,34 +138,6 @@ impl Catalogs {
         futures::StreamExt::filter_map(calls, std::future::ready)
     }
 
-    /// Returns the topics by name, each with its number of titles.
-    pub async fn topics(&self) -> Result<Vec<TopicCount>, CatalogsError> {
-        self.get(paths::TOPICS).await
-    }
-
-    /// Returns at most `limit` books of a topic (or of all topics), ordered by id, after the id `after`. With `below`, books of
-    /// subtopics are included.
-    pub async fn books(
-        &self,
-        topic: Option<&str>,
-        below: bool,
-        after: Option<ItemId>,
-        limit: usize,
-    ) -> Result<Vec<ItemState>, CatalogsError> {
-        let of_topic = topic.map_or_default(|topic| format!("&topic={}&below={below}", encoded(topic)));
-        self.get(&paged(format!("{}?limit={limit}{of_topic}", paths::BOOKS), after)).await
-    }
-
-    /// Like [`Self::books`], for the books that have ever had copies, also archived ones.
-    pub async fn stocked(&self, after: Option<ItemId>, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
-        self.get(&paged(format!("{}?limit={limit}", paths::STOCKED), after)).await
-    }
-
-    /// Returns at most `limit` other books of the same author or topic.
-    pub async fn related(&self, item: ItemId, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
-        self.get(&format!("{}?item={item}&limit={limit}", paths::RELATED)).await
-    }
-
     /// Whether all units of a book are at replicas that do not answer, as far as the ready catalogs know. Asks a catalog only
     /// while one is down. When all are ready, a replica without units can get some from the others.
     pub async fn held_elsewhere(&self, item: ItemId) -> bool {
@@ -176,93 +145,49 @@ impl Catalogs {
         if ready.len() == self.fleet().members().len() || self.are_all_represented() {
             return false;
         }
-        self.holders(item).await.is_ok_and(|held| {
+        self.read(&ReadHolders { id: item }).await.is_ok_and(|held| {
             let at_hand = |holder: &String| ready.iter().any(|member| member.name.as_str() == holder);
             !held.is_empty() && !held.keys().any(at_hand)
         })
     }
 
-    /// Returns how many units of this book each holder has, as far as a catalog knows: replicas by name, and actors that no
-    /// replica uses any more by a description. Only the holder of a unit sells it without asking other replicas.
-    pub async fn holders(&self, item: ItemId) -> Result<BTreeMap<String, u64>, CatalogsError> {
-        self.get(&paths::holders(item)).await
-    }
-
-    /// Returns the ids of the books from `from` up to, but not including, `below`: a range of at most 100,000 ids.
-    pub async fn ids(&self, from: u64, below: u64) -> Result<Vec<ItemId>, CatalogsError> {
-        self.get(&format!("{}?from={from}&below={below}", paths::IDS)).await
-    }
-
-    /// Returns the numbers of the ranges of `size` ids (at least 1,000) that contain a book, in ascending order. Range 0 has
-    /// the ids below `size`.
-    pub async fn id_ranges(&self, size: u32) -> Result<Vec<u32>, CatalogsError> {
-        self.get(&format!("{}?size={size}", paths::ID_RANGES)).await
-    }
-
-    /// Returns the `limit` newest titles, newest first.
-    pub async fn newest(&self, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
-        self.get(&format!("{}?limit={limit}", paths::NEWEST)).await
-    }
-
-    /// Returns at most `limit` books whose title or authors contain every word of `words`, ordered by id, after the id `after`.
-    pub async fn find(
-        &self,
-        words: &str,
-        after: Option<ItemId>,
-        limit: usize,
-    ) -> Result<Vec<ItemState>, CatalogsError> {
-        self.get(&paged(format!("{}?limit={limit}&q={}", paths::FIND, encoded(words)), after)).await
-    }
-
     /// Returns the books with this ISBN, by id.
     pub async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Vec<ItemId>, CatalogsError> {
-        let found: BTreeMap<String, Vec<ItemId>> = self.find_number(paths::READ_ISBNS, &isbn.to_string()).await?;
-        Ok(found.into_values().flatten().collect())
-    }
-
-    /// Returns the offers of each ISBN that has more than one.
-    pub async fn offers(&self, isbns: &[domain::Isbn]) -> Result<Vec<ItemState>, CatalogsError> {
-        self.post(paths::READ_OFFERS, &isbns).await
+        Ok(self.find_number(&ReadIsbns(vec![isbn])).await?.into_values().flatten().collect())
     }
 
     /// Returns those of these books that a catalog knows.
     pub async fn items(&self, items: &[ItemId]) -> Result<Vec<ItemState>, CatalogsError> {
-        let states: Vec<Option<ItemState>> = self.post(paths::READ_ITEMS, &items).await?;
-        Ok(states.into_iter().flatten().collect())
-    }
-
-    async fn post<T: DeserializeOwned>(&self, path: &str, body: &(impl Serialize + Sync)) -> Result<T, CatalogsError> {
-        let ask = |member: Member| async move {
-            self.replicas.caller().post(&member, path, body, timeouts::REQUEST).await.map(CatalogAnswer::Answer)
-        };
-        self.first_answer(ask).await
+        Ok(self.read(&ReadItems(items.to_vec())).await?.into_iter().flatten().collect())
     }
 
     /// Returns the books that had this address in the shop from which they were imported.
     pub async fn by_handle(&self, handle: &str) -> Result<Vec<ItemId>, CatalogsError> {
-        self.find_number(paths::READ_HANDLES, handle).await
+        self.find_number(&ReadHandle(handle.to_owned())).await
     }
 
     /// Returns the book with this SKU.
     pub async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
-        let found: BTreeMap<String, Vec<ItemId>> = self.find_number(paths::READ_SKUS, sku).await?;
-        Ok(found.into_values().flatten().next())
+        Ok(self.find_number(&ReadSkus(vec![sku.to_owned()])).await?.into_values().flatten().next())
     }
 
     /// Returns the books that a scanned or typed code names.
     pub async fn by_code(&self, code: &str) -> Result<CodeMatch, CatalogsError> {
-        self.find_number(paths::READ_CODES, code).await
+        self.find_number(&ReadCode(code.to_owned())).await
     }
 
-    async fn find_number<T: DeserializeOwned + Default + PartialEq>(
+    async fn find_number<C: Call<Response: Default + PartialEq>>(
         &self,
-        path: &str,
-        number: &str,
-    ) -> Result<T, CatalogsError> {
+        query: &C,
+    ) -> Result<C::Response, CatalogsError> {
         let ask = |member: Member| async move {
-            let found: T = self.replicas.caller().post(&member, path, &[number], timeouts::REQUEST).await?;
+            let found = self.replicas.caller().call(&member, query).await?;
             // Another catalog may have got the book a moment ago.
-            Ok(if found == T::default() { CatalogAnswer::Perhaps(found) } else { CatalogAnswer::Answer(found) })
+            Ok(if found == C::Response::default() {
+                CatalogAnswer::Perhaps(found)
+            } else {
+                CatalogAnswer::Answer(found)
+            })
         };
         self.first_answer(ask).await
     }
@@ -272,8 +197,7 @@ impl Catalogs {
     /// While a catalog builds its index, another one is asked. If that one is building too, the caller gets that answer.
     pub async fn search(&self, request: &SearchRequest) -> Result<Result<SearchResult, Problem>, CatalogsError> {
         let ask = |member: Member| async move {
-            let answer = self.replicas.caller().post(&member, paths::SEARCH, request, timeouts::REQUEST).await;
-            match answer {
+            match self.replicas.caller().call(&member, request).await {
                 Ok(found) => Ok(CatalogAnswer::Answer(Ok(found))),
                 Err(CallError::Refused { problem, .. }) if problem.status < 500 => {
                     Ok(CatalogAnswer::Answer(Err(*problem)))
@@ -287,11 +211,32 @@ impl Catalogs {
         self.first_answer(ask).await
     }
 
-    async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T, CatalogsError> {
+    /// Reads from the catalog whose turn it is, or from the next one that answers.
+    pub async fn read<C: Call>(&self, query: &C) -> Result<C::Response, CatalogsError> {
+        const { assert!(matches!(C::ROUTE.effect, Effect::Read), "a `CatalogsError` says that nothing has happened") };
         let ask = |member: Member| async move {
-            self.replicas.caller().get(&member, path, timeouts::REQUEST).await.map(CatalogAnswer::Answer)
+            self.replicas.caller().call(&member, query).await.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
+    }
+
+    /// Sends a message to one ready catalog after the other, until one accepts it.
+    ///
+    /// # Errors
+    /// The refusal of the last catalog that was asked, or 503.
+    pub async fn call<C: Call>(&self, message: &C) -> Result<C::Response, Problem> {
+        const { assert!(!matches!(C::ROUTE.effect, Effect::ChangeOnce), "this loop repeats a message") };
+        let mut attempts = Attempts::new(C::ROUTE.effect);
+        let mut failure = Problem::from(CatalogsError(self.fleet().summary()));
+        for member in self.ready_in_turn() {
+            let problem = match self.replicas.caller().call(&member, message).await {
+                Ok(response) => return Ok(response),
+                Err(CallError::Refused { problem, .. }) => *problem,
+                Err(error) => Problem { definite: error.definite(), ..CatalogsError(error.to_string()).into() },
+            };
+            failure = attempts.record(problem);
+        }
+        Err(failure)
     }
 
     /// Like [`Self::first_answer_among`], beginning with the catalog whose turn it is.
@@ -365,15 +310,4 @@ enum CatalogAnswer<T> {
     Answer(T),
     /// A preliminary answer: it holds unless another catalog knows more.
     Perhaps(T),
-}
-
-fn encoded(text: &str) -> impl std::fmt::Display + '_ {
-    utf8_percent_encode(text, NON_ALPHANUMERIC)
-}
-
-fn paged(path: String, after: Option<ItemId>) -> String {
-    match after {
-        Some(after) => format!("{path}&after={after}"),
-        None => path,
-    }
 }

@@ -1,7 +1,7 @@
 //! Logs calls that a replica did not answer.
 
 use config::ReplicaName;
-use serve::Fleet;
+use peers::Fleet;
 use std::fmt::Display;
 
 /// Logs a failed call, as a warning unless the shop is still starting.

@@ -17,16 +17,19 @@ use domain::{Problem, ProblemKind};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use membership::View;
+use peers::Fleet;
+use peers::{AttemptError, Attempts};
 use quorum::{Found, Join, Written};
 use replicas::Fanout;
 use requests::{read_and_repair, write_and_hint};
 use serve::request_id::carried;
-use serve::{Fleet, KeyedLock, clock};
+use serve::{KeyedLock, clock};
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{oneshot, watch};
+use wire::call::Effect;
 use wire::cart::{Key, Merge};
 
 pub use listing::{Listing, Page};
@@ -73,6 +76,12 @@ impl From<ObjectsError> for Problem {
                 "No response was received, but the change may have been made. Check before you try again.",
             ),
         }
+    }
+}
+
+impl AttemptError for ObjectsError {
+    fn is_definite(&self) -> bool {
+        Problem::from(*self).definite
     }
 }
 
@@ -355,14 +364,12 @@ impl Objects {
     /// merging a state twice has no further effect.
     async fn write(&self, key: &Key, object: &Object) -> Result<Written, ObjectsError> {
         let mut first_failure = None;
-        let mut error = ObjectsError::Unreachable;
+        let mut attempts = Attempts::new(Effect::Change);
         loop {
-            match self.try_write(key, object).await {
+            let error = match self.try_write(key, object).await {
                 Ok(written) => return Ok(written),
-                // An earlier attempt may have been stored.
-                Err(_) if error == ObjectsError::Uncertain => (),
-                Err(latest) => error = latest,
-            }
+                Err(error) => attempts.record(error),
+            };
             if error != ObjectsError::Uncertain
                 || first_failure.get_or_insert_with(Instant::now).elapsed() > RETRY_WINDOW
             {

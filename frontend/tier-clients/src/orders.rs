@@ -29,21 +29,21 @@ use domain::timeouts::{self, Patience};
 use domain::{OrderId, OrderNumber, Problem, ProblemKind};
 use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
-use order_rules::Pace;
 use order_rules::buying::{Buying, BuyingStep};
+use order_rules::calls::{Buy, BuyPatiently, ReadReceipt, RecordEvents};
 use order_rules::events::EventRequest;
-use order_rules::{PurchaseRequests, Unanswered};
+use order_rules::{Pace, PurchaseRequests, Unanswered};
 use parking_lot::Mutex;
+use peers::fleet::{CHECK_INTERVAL, abandon_when};
+use peers::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use placement::home;
 use refusals::RecentRefusals;
-use serve::fleet::{CHECK_INTERVAL, abandon_when};
+use serve::expiry;
 use serve::purchase_log::TARGET;
 use serve::recent::Count;
-use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, expiry};
 use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
 use turns::PurchaseTurns;
-use wire::paths;
 use wire::readiness::CatalogContact;
 
 pub use desk::Reading;
@@ -104,12 +104,11 @@ impl Orders {
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
         let limits = BatchLimits::default();
-        let queue =
-            |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), paths::ORDER_EVENTS, limits));
+        let queue = |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), RecordEvents, limits));
         let event_queues = members.iter().map(queue).collect();
         let metric = "frontend_replica_purchases_total";
         Self {
-            replicas: Replicas::watch(Tier::Order, caller, members, paths::BUY, timeouts::PURCHASE, metric),
+            replicas: Replicas::watch(Tier::Order, caller, members, Buy, metric),
             event_queues,
             turns: PurchaseTurns::default(),
             last_turns: Mutex::default(),
@@ -330,7 +329,7 @@ impl Orders {
         let answer = match pace {
             Pace::Quick => self.replicas.ask_until(member, purchase, give_up(Patience::QuickPurchase)).await,
             Pace::Patient => {
-                let call = self.replicas.caller().post(member, paths::BUY_PATIENTLY, &purchase, timeouts::PURCHASE);
+                let call = self.replicas.caller().call(member, &BuyPatiently(purchase));
                 abandon_when(member, give_up(Patience::PatientPurchase), call).await
             }
         };
@@ -350,15 +349,15 @@ impl Orders {
     }
 
     pub async fn order(&self, order: OrderId) -> Result<Receipt, OrderLookupError> {
-        self.named(&order.to_string()).await
+        self.named(order.to_string()).await
     }
 
     /// Returns the order with this number, for operators.
     pub async fn numbered(&self, number: OrderNumber) -> Result<Receipt, OrderLookupError> {
-        self.named(&number.to_string()).await
+        self.named(number.to_string()).await
     }
 
-    async fn named(&self, order: &str) -> Result<Receipt, OrderLookupError> {
+    async fn named(&self, id: String) -> Result<Receipt, OrderLookupError> {
         let mut candidates = self.ranked();
         if candidates.is_empty() && self.fleet().until_any_ready(READY_TIMEOUT).await {
             candidates = self.ranked();
@@ -366,12 +365,12 @@ impl Orders {
         // As a last resort, ask the replicas that are marked as down. They may have returned since the last probe.
         let (others, ready) = (self.others(&candidates), candidates.len());
         let mut last_error = OrderLookupError::Unreachable;
-        let (members, path) = ([candidates, others].concat(), paths::receipt(order));
+        let (members, query) = ([candidates, others].concat(), ReadReceipt { id });
         for (place, member) in members.iter().enumerate() {
             if place >= ready && last_error == OrderLookupError::Unknown {
                 break;
             }
-            let call = self.replicas.caller().get(member, &path, timeouts::REQUEST);
+            let call = self.replicas.caller().call(member, &query);
             // A replica that has said that it doesn't know the order is an alternative too.
             let alternatives =
                 if last_error == OrderLookupError::Unknown { &members[..] } else { &members[place + 1..] };

@@ -7,12 +7,14 @@ use crate::serving_replica;
 use config::{Member, ReplicaName, Tier};
 use domain::timeouts::Patience;
 use parking_lot::Mutex;
+use peers::{BatchLimits, BatchQueue, CallError, Caller, Fleet, RetryBudget};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serve::clock;
 use serve::recent::Count;
-use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, RetryBudget, clock};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
+use wire::call::Call;
 
 /// The replicas of one tier, for requests `Q` with answers `A`.
 pub struct Replicas<Q, A> {
@@ -32,24 +34,23 @@ where
     Q: Serialize + Send + Sync + 'static,
     A: DeserializeOwned + Send + 'static,
 {
-    /// Starts to watch the replicas. Requests go to `path`, time out after `deadline`, and are counted in `metric`.
+    /// Starts to watch the replicas. Requests travel in batches as `message`, and are counted in `metric`.
     ///
     /// # Panics
     /// Outside a tokio runtime.
-    pub fn watch(
+    pub fn watch<C: Call<Response = Vec<A>>>(
         tier: Tier,
         caller: &Caller,
         members: Vec<Member>,
-        path: &str,
-        deadline: Duration,
+        message: fn(Vec<Q>) -> C,
         metric: &'static str,
     ) -> Self {
-        let mut limits = BatchLimits { deadline, ..BatchLimits::default() };
+        let mut limits = BatchLimits::default();
         if tier == Tier::Order && members.len() > 1 {
             // Each replica works on one batch while the next one gathers. More calls at once would only make smaller batches.
             limits.in_flight = 1;
         }
-        let queue = |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), path, limits));
+        let queue = |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), message, limits));
         let queues = members.iter().map(queue).collect();
         let budget = match tier {
             // Twice the usual one: within moments, all busy clients have had a turn at a replica that hangs, and wait there.
@@ -63,7 +64,7 @@ where
             fleet: Fleet::watch(caller.clone(), members),
             caller: caller.clone(),
             queues,
-            deadline,
+            deadline: C::ROUTE.timeout,
             budget: Mutex::new(budget),
             last: Mutex::new(None),
             served,

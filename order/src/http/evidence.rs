@@ -3,30 +3,25 @@
 
 use super::AppState;
 use crate::store::SoldBy;
-use actix_web::HttpResponse;
-use actix_web::web::{Data, Json, Path};
+use actix_web::web::Data;
 use domain::{Problem, ProblemKind};
-use journal::ActorId;
 use order_rules::evidence::lost_sale;
-use replica::Evidence;
-use serve::{Insider, Refusal, input};
+use replica::{Evidence, ReadEvidence};
+use serve::CallResult;
+use wire::calls::ReopenActor;
 use wire::evidence::{LastSales, LastSalesRequest};
 
 /// Maximum sales and fulfilment steps of one answer.
 const MAX_SALES: u32 = 1_000;
 
-pub(super) async fn highest(_: Insider, app: Data<AppState>, actor: Path<ActorId>) -> Result<Json<Evidence>, Refusal> {
+pub(super) async fn highest(app: Data<AppState>, ReadEvidence { actor }: ReadEvidence) -> CallResult<ReadEvidence> {
     app.coordinator.wait_for_running_purchases().await?;
-    Ok(Json(Evidence { seq: app.coordinator.store.last_sale(*actor).await? }))
+    Ok(Evidence { seq: app.coordinator.store.last_sale(actor).await? })
 }
 
 /// The sales of one actor after an entry, as far as orders here contain them, one part at a time.
-pub(super) async fn sales(
-    _: Insider,
-    app: Data<AppState>,
-    which: input::Json<LastSalesRequest>,
-) -> Result<Json<LastSales>, Refusal> {
-    let LastSalesRequest { actor, after, from, close } = which.into_inner();
+pub(super) async fn sales(app: Data<AppState>, request: LastSalesRequest) -> CallResult<LastSalesRequest> {
+    let LastSalesRequest { actor, after, from, close } = request;
     if close {
         app.coordinator.closed_actors.close(actor, after).await;
         // A sale may still be in the writer's queue although its caller has left.
@@ -39,11 +34,10 @@ pub(super) async fn sales(
         })?;
     }
     let SoldBy { orders, next } = app.coordinator.store.sold_by(actor, after.max(from), MAX_SALES).await?;
-    Ok(Json(LastSales { sales: orders.iter().filter_map(|order| lost_sale(order, actor, after)).collect(), next }))
+    Ok(LastSales { sales: orders.iter().filter_map(|order| lost_sale(order, actor, after)).collect(), next })
 }
 
-/// Accepts sales of an actor again that was not retired after all.
-pub(super) async fn reopen(_: Insider, app: Data<AppState>, actor: input::Json<ActorId>) -> HttpResponse {
-    app.coordinator.closed_actors.reopen(actor.0).await;
-    HttpResponse::NoContent().finish()
+pub(super) async fn reopen(app: Data<AppState>, ReopenActor(actor): ReopenActor) -> CallResult<ReopenActor> {
+    app.coordinator.closed_actors.reopen(actor).await;
+    Ok(())
 }

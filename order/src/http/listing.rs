@@ -1,20 +1,15 @@
 //! Lists, counts, searches and sums of orders, for the desk. Each response says which entries it includes.
 
 use super::AppState;
-use actix_web::web::{Data, Json};
-use domain::ItemId;
-use domain::customer::{Country, SealedCustomer};
-use journal::{Heads, Held};
+use actix_web::web::Data;
+use journal::Held;
 use order_rules::Command;
+use order_rules::calls::{IndexCustomers, ListUnindexed, ReadOrderHeads};
 use order_rules::listing::messages::{
-    ChangesQuery, ListQuery, Request, Response, SealedChanges, SealedPage, SearchQuery, TopSellersQuery,
+    ChangesQuery, CountsQuery, DailySalesQuery, DeliveredSalesQuery, DemandQuery, ListQuery, Request, Response,
+    SealedChanges, SearchQuery, TopSellersQuery,
 };
-use order_rules::listing::{Count, DaySales};
-use order_rules::report::Period;
-use order_rules::search::CustomerTerms;
-use order_rules::waiting::Demand;
-use serve::{Insider, Refusal, input};
-use std::collections::BTreeMap;
+use serve::{CallResult, Refusal};
 use std::time::Duration;
 
 /// Maximum time that a query waits for the entries of other replicas.
@@ -22,109 +17,77 @@ const ENTRY_WAIT: Duration = Duration::from_millis(250);
 /// Maximum customers of one response. Their terms are stored in one batch, for which purchases wait.
 const MAX_UNINDEXED: u32 = 250;
 
-type Answer<T> = Result<Json<Response<T>>, Refusal>;
+type Answer<Q> = CallResult<Request<Q>>;
 
-/// How far this replica holds each journal.
-pub(super) async fn heads(_: Insider, app: Data<AppState>) -> Json<Heads> {
-    Json(app.coordinator.replica.published().held.heads.clone())
+pub(super) async fn heads(app: Data<AppState>, _: ReadOrderHeads) -> CallResult<ReadOrderHeads> {
+    Ok(app.coordinator.replica.published().held.heads.clone())
 }
 
-pub(super) async fn list(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<Request<ListQuery>>,
-) -> Answer<SealedPage> {
-    let (query, state) = begin(&app, request.into_inner()).await?;
+pub(super) async fn list(app: Data<AppState>, request: Request<ListQuery>) -> Answer<ListQuery> {
+    let (query, state) = begin(&app, request).await?;
     let page = app.coordinator.store.list(query).await?;
     app.coordinator.wait_for_standbys(&page.orders.orders).await?;
     Ok(state.answer(page.into()))
 }
 
-pub(super) async fn counts(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<Request<()>>,
-) -> Answer<BTreeMap<String, Count>> {
-    let ((), state) = begin(&app, request.into_inner()).await?;
+pub(super) async fn counts(app: Data<AppState>, request: Request<CountsQuery>) -> Answer<CountsQuery> {
+    let (_, state) = begin(&app, request).await?;
     Ok(state.answer(app.coordinator.store.counts().await?))
 }
 
-pub(super) async fn demand(_: Insider, app: Data<AppState>, request: input::Json<Request<()>>) -> Answer<Demand> {
-    let ((), state) = begin(&app, request.into_inner()).await?;
+pub(super) async fn demand(app: Data<AppState>, request: Request<DemandQuery>) -> Answer<DemandQuery> {
+    let (_, state) = begin(&app, request).await?;
     Ok(state.answer(app.coordinator.store.demand().await?))
 }
 
-pub(super) async fn search(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<Request<SearchQuery>>,
-) -> Answer<SealedPage> {
-    let (query, state) = begin(&app, request.into_inner()).await?;
+pub(super) async fn search(app: Data<AppState>, request: Request<SearchQuery>) -> Answer<SearchQuery> {
+    let (query, state) = begin(&app, request).await?;
     let page = app.coordinator.store.search(query).await?;
     app.coordinator.wait_for_standbys(&page.orders.orders).await?;
     Ok(state.answer(page.into()))
 }
 
-pub(super) async fn changes(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<Request<ChangesQuery>>,
-) -> Answer<SealedChanges> {
+pub(super) async fn changes(app: Data<AppState>, request: Request<ChangesQuery>) -> Answer<ChangesQuery> {
     let replica = &app.coordinator.replica;
     if replica.is_shared() {
         // The cursor may come from another replica, whose writes this one has not read yet.
         replica.settled().await?;
     }
-    let (query, state) = begin(&app, request.into_inner()).await?;
+    let (query, state) = begin(&app, request).await?;
     let changes = app.coordinator.store.changes(query, replica.published().held.heads.clone()).await?;
     app.coordinator.wait_for_standbys(&changes.orders.orders).await?;
     let orders = changes.orders.into_sealed();
     Ok(state.answer(SealedChanges { orders, cursor: changes.cursor, has_more: changes.has_more }))
 }
 
-pub(super) async fn daily_sales(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<Request<Period>>,
-) -> Answer<Vec<DaySales>> {
-    let (period, state) = begin(&app, request.into_inner()).await?;
-    Ok(state.answer(app.coordinator.store.daily_sales(period).await?))
+pub(super) async fn daily_sales(app: Data<AppState>, request: Request<DailySalesQuery>) -> Answer<DailySalesQuery> {
+    let (query, state) = begin(&app, request).await?;
+    Ok(state.answer(app.coordinator.store.daily_sales(query.0).await?))
 }
 
 pub(super) async fn delivered_sales(
-    _: Insider,
     app: Data<AppState>,
-    request: input::Json<Request<Period>>,
-) -> Answer<Vec<(Country, u64)>> {
-    let (period, state) = begin(&app, request.into_inner()).await?;
-    Ok(state.answer(app.coordinator.store.delivered_sales(period).await?))
+    request: Request<DeliveredSalesQuery>,
+) -> Answer<DeliveredSalesQuery> {
+    let (query, state) = begin(&app, request).await?;
+    Ok(state.answer(app.coordinator.store.delivered_sales(query.0).await?))
 }
 
-pub(super) async fn top_sellers(
-    _: Insider,
-    app: Data<AppState>,
-    request: input::Json<Request<TopSellersQuery>>,
-) -> Answer<Vec<(ItemId, u64)>> {
-    let (query, state) = begin(&app, request.into_inner()).await?;
+pub(super) async fn top_sellers(app: Data<AppState>, request: Request<TopSellersQuery>) -> Answer<TopSellersQuery> {
+    let (query, state) = begin(&app, request).await?;
     Ok(state.answer(app.coordinator.store.top_sellers(query).await?))
 }
 
-/// Some customers whose search terms are missing, and whether there are more.
-pub(super) async fn unindexed(_: Insider, app: Data<AppState>) -> Result<Json<(Vec<SealedCustomer>, bool)>, Refusal> {
+pub(super) async fn unindexed(app: Data<AppState>, _: ListUnindexed) -> CallResult<ListUnindexed> {
     let mut customers = app.coordinator.store.unindexed_customers(MAX_UNINDEXED + 1).await?;
     let has_more = customers.len() > MAX_UNINDEXED as usize;
     customers.truncate(MAX_UNINDEXED as usize);
-    Ok(Json((customers, has_more)))
+    Ok((customers, has_more))
 }
 
-/// Stores search terms. A repetition changes nothing.
-pub(super) async fn index(
-    _: Insider,
-    app: Data<AppState>,
-    terms: input::Json<Vec<CustomerTerms>>,
-) -> Result<Json<()>, Refusal> {
-    app.coordinator.replica.execute(Command::Index(terms.into_inner())).await?;
-    Ok(Json(()))
+pub(super) async fn index(app: Data<AppState>, IndexCustomers(terms): IndexCustomers) -> CallResult<IndexCustomers> {
+    app.coordinator.replica.execute(Command::Index(terms)).await?;
+    Ok(())
 }
 
 /// What the tables had before a query was read.
@@ -134,8 +97,8 @@ struct TableState {
 }
 
 impl TableState {
-    fn answer<T>(self, value: T) -> Json<Response<T>> {
-        Json(Response { value, held: self.held, is_complete: self.is_complete })
+    fn answer<T>(self, value: T) -> Response<T> {
+        Response { value, held: self.held, is_complete: self.is_complete }
     }
 }
 

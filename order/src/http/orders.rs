@@ -1,17 +1,16 @@
 //! Lists and shows orders: in the envelope of the classic API, and as receipts for frontends.
 
 use super::AppState;
-use actix_web::web::{Bytes, Data, Json, Path};
+use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse, http::header::ContentType};
 use domain::calendar::timestamp;
-use domain::order::{ClassicOrder, Order, OrdersOf, Receipt};
-use domain::waiting::WaitingAction;
-use domain::{OperatorName, OrderId, OrderNumber, Problem, ProblemKind};
+use domain::order::{ClassicOrder, OrdersOf, Receipt};
+use domain::{OrderId, OrderNumber, Problem, ProblemKind};
 use order_rules::StoredOrder;
+use order_rules::calls::{ListOwnOrders, ReadOrders, ReadReceipt, TakeStep, UpdateWaitingOrder};
 use replica::ReadError;
 use serve::params::Params;
-use serve::{ClassicRefusal, Insider, Operator, OwnMachine, Page, Refusal, input};
-use wire::order::StepRequest;
+use serve::{CallResult, ClassicRefusal, Operator, OwnMachine, Page, Refusal};
 
 /// Orders per query while the whole list is streamed.
 const PAGE: usize = 500;
@@ -91,34 +90,23 @@ pub(super) async fn show(
     Ok(HttpResponse::Ok().content_type(ContentType::json()).body(body))
 }
 
-/// The order as the frontends show it.
-pub(super) async fn receipt(_: Insider, app: Data<AppState>, name: Path<String>) -> Result<Json<Receipt>, Refusal> {
-    Ok(Json(receipt_of(&app, find(&app, &name).await.map_err(Refusal)?)))
+pub(super) async fn receipt(app: Data<AppState>, ReadReceipt { id }: ReadReceipt) -> CallResult<ReadReceipt> {
+    Ok(receipt_of(&app, find(&app, &id).await?))
 }
 
-/// The orders of one customer, latest first. The customer's id is a secret of guests, so it is in the body, not in the address.
-pub(super) async fn of_buyer(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Json<OrdersOf>,
-) -> Result<Json<Vec<Receipt>>, Refusal> {
-    let OrdersOf { buyer, after, limit } = query.into_inner();
+pub(super) async fn of_buyer(app: Data<AppState>, ListOwnOrders(query): ListOwnOrders) -> CallResult<ListOwnOrders> {
+    let OrdersOf { buyer, after, limit } = query;
     let limit = limit.min(MAX_LISTED);
     receipts(&app, app.coordinator.store.of_buyer(buyer, after, limit).await?).await
 }
 
-/// The orders with these ids. Unknown ones are omitted.
-pub(super) async fn by_id(
-    _: Insider,
-    app: Data<AppState>,
-    ids: input::Json<Vec<OrderId>>,
-) -> Result<Json<Vec<Receipt>>, Refusal> {
-    receipts(&app, app.coordinator.store.orders(ids.into_inner()).await?.into_values().collect()).await
+pub(super) async fn by_id(app: Data<AppState>, ReadOrders(ids): ReadOrders) -> CallResult<ReadOrders> {
+    receipts(&app, app.coordinator.store.orders(ids).await?.into_values().collect()).await
 }
 
-async fn receipts(app: &AppState, page: Vec<StoredOrder>) -> Result<Json<Vec<Receipt>>, Refusal> {
+async fn receipts(app: &AppState, page: Vec<StoredOrder>) -> Result<Vec<Receipt>, Refusal> {
     app.coordinator.wait_for_standbys(&page).await?;
-    Ok(Json(page.into_iter().map(|stored| receipt_of(app, stored)).collect()))
+    Ok(page.into_iter().map(|stored| receipt_of(app, stored)).collect())
 }
 
 fn receipt_of(app: &AppState, stored: StoredOrder) -> Receipt {
@@ -126,25 +114,17 @@ fn receipt_of(app: &AppState, stored: StoredOrder) -> Receipt {
     Receipt { order: stored.order, copies, state, items: Vec::new() }
 }
 
-pub(super) async fn advance_order(
-    _: Insider,
-    app: Data<AppState>,
-    name: Path<String>,
-    step: input::Json<StepRequest>,
-) -> Result<Json<Receipt>, Refusal> {
-    let stored = find(&app, &name).await.map_err(Refusal)?;
-    let StepRequest { to, by, lines } = step.into_inner();
-    app.coordinator.advance_order(stored, to, by, lines).await.map(Json).map_err(Refusal)
+pub(super) async fn advance_order(app: Data<AppState>, step: TakeStep) -> CallResult<TakeStep> {
+    let TakeStep { order, to, by, lines, .. } = step;
+    Ok(app.coordinator.advance_order(find(&app, &order).await?, to, by, lines).await?)
 }
 
 pub(super) async fn update_waiting_order(
-    _: Insider,
     app: Data<AppState>,
-    name: Path<String>,
-    request: input::Json<(WaitingAction, OperatorName)>,
-) -> Result<Json<Order>, Refusal> {
-    let (action, by) = request.into_inner();
-    Ok(Json(app.coordinator.update_waiting_order(find(&app, &name).await?, action, by).await?))
+    request: UpdateWaitingOrder,
+) -> CallResult<UpdateWaitingOrder> {
+    let UpdateWaitingOrder { order, action, by } = request;
+    Ok(app.coordinator.update_waiting_order(find(&app, &order).await?, action, by).await?)
 }
 
 pub(super) async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Problem> {

@@ -19,10 +19,11 @@ use order_rules::Command;
 use order_rules::events::EventRequest;
 use order_rules::report::Period;
 use order_rules::tasks::Task;
+use peers::Caller;
 use pg_cluster::{Engine, on_each_engine};
 use replica::{Replica, Setup, WriterThread};
+use serve::Readiness;
 use serve::command_line::ShopArgs;
-use serve::{Caller, Readiness};
 use std::path::Path;
 
 /// An open order replica.

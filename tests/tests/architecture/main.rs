@@ -81,7 +81,8 @@ fn no_crate_but_the_program_depends_on_a_tier() {
 
 #[test]
 fn the_pure_crates_know_no_runtime_database_web_or_random_source() {
-    const FORBIDDEN: [&str; 8] = ["tokio", "rusqlite", "actix-web", "reqwest", "getrandom", "rand", "serve", "replica"];
+    const FORBIDDEN: [&str; 9] =
+        ["tokio", "rusqlite", "actix-web", "reqwest", "getrandom", "rand", "serve", "peers", "replica"];
     let crates = crates();
     for name in PURE {
         let needs = &crates[name].needs;
@@ -128,7 +129,7 @@ fn only_membership_depends_on_zookeeper() {
     let crates = crates();
     let speakers = crates.iter().filter(|(_, member)| member.needs.contains("zookeeper-client"));
     assert_eq!(speakers.map(|(name, _)| name.as_str()).collect::<Vec<_>>(), ["membership"]);
-    for wrong in ["serve", "replica", "actix-web"] {
+    for wrong in ["serve", "peers", "replica", "actix-web"] {
         assert!(!crates["membership"].needs.contains(wrong), "membership depends on {wrong}");
     }
 }
@@ -138,7 +139,7 @@ fn only_search_knows_its_engine_and_it_knows_no_shop() {
     let crates = crates();
     let users = crates.iter().filter(|(_, member)| member.needs.contains("tantivy"));
     assert_eq!(users.map(|(name, _)| name.as_str()).collect::<Vec<_>>(), ["search"]);
-    for wrong in ["tokio", "actix-web", "serve", "replica", "stock", "journal", "rusqlite"] {
+    for wrong in ["tokio", "actix-web", "serve", "peers", "replica", "stock", "journal", "rusqlite"] {
         assert!(!crates["search"].needs.contains(wrong), "search depends on {wrong}");
     }
 }

@@ -8,7 +8,7 @@ use tests::desk::sends_from;
 use tests::online::PayingShop;
 use tests::service::Service;
 use tests::trade::PlacedOrder;
-use tests::{Answer, Customer, assert_has, assert_lacks, between, hidden};
+use tests::{Answer, Customer, assert_has, assert_lacks, between};
 
 const STOCK: &str = "id,title,authors,topic,tax_class,price,units\n\
     1,Emma,Jane Austen,novels,,9.50,50\n\

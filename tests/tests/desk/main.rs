@@ -75,7 +75,7 @@ fn replicated_shop() -> Builder {
 fn execute(tier: Tier, arguments: Vec<OsString>) -> LocalBoxFuture<'static, Result<(), String>> {
     // A process has one log, and the first call sets it. The runner shows this one when a test fails. It leaves out
     // the probes, which fail at every start until the frontend is up.
-    drop(tracing_subscriber::fmt().with_env_filter("warn,serve::fleet=error").with_test_writer().try_init());
+    drop(tracing_subscriber::fmt().with_env_filter("warn,peers::fleet=error").with_test_writer().try_init());
     let execution = match tier {
         Tier::Catalog => catalog::execute(arguments),
         Tier::Order => ::order::execute(arguments),

@@ -1,7 +1,6 @@
 //! The newsletter's list.
 
 use crate::small_shop;
-use tests::desk::sends_form;
 use tests::service::{Service, text_and_files};
 use tests::{Answer, assert_lacks, hidden};
 

@@ -50,12 +50,8 @@ async fn deferred_and_slow_mails_hold_up_neither_other_mails_nor_invoices() {
     let two_mails = async || (service.smtp.mails().len() >= 2).then_some(()).ok_or_else(String::new);
     wait_until(TASK_TIMEOUT, "two connections", two_mails).await;
     // At the order replica, because the desk would issue the invoice itself.
-    let step = format!("/internal/orders/{}/step", deferred.integer("/number"));
-    let pack = service
-        .shop
-        .operator()
-        .as_replica(Method::POST, "orderA", &step)
-        .json(&json!({"to": "packed", "by": "", "lines": []}));
+    let step = json!({"order": deferred.string("/uuid"), "to": "packed", "by": "", "lines": []});
+    let pack = service.shop.operator().as_replica(Method::POST, "orderA", "/internal/orders/step").json(&step);
     tests::Answer::to(pack).await.has_status(200);
     service.shows(&format!("/orders/{}", deferred.string("/uuid")), "/documents/").await;
     assert_eq!(service.smtp.mails().len(), 2, "a third connection is open");

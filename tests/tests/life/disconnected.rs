@@ -12,10 +12,12 @@ async fn sell(shop: &Cluster, replica: &str, key: &str, (item, copies): (u32, u6
     let operator = shop.operator();
     let buy = async || operator.buys(replica, item, copies, key).await.map_err(|refusal| refusal.to_string());
     let bought = wait_until(TASK_TIMEOUT, "the copies are sold", buy).await;
-    let path = format!("/internal/orders/{}/step", bought.uuid);
-    for step in steps {
-        until_status(200, async || Answer::to(operator.as_replica(Method::POST, replica, &path).json(step)).await)
-            .await;
+    for mut step in steps.iter().cloned() {
+        step["order"] = json!(bought.uuid);
+        until_status(200, async || {
+            Answer::to(operator.as_replica(Method::POST, replica, "/internal/orders/step").json(&step)).await
+        })
+        .await;
     }
     bought
 }

@@ -6,8 +6,7 @@ use serde_json::json;
 use tests::desk::at_desk;
 use tests::discounts::{FREE_PRICES, put_on_sale};
 use tests::service::{Service, until_status};
-use tests::trade::EMAIL;
-use tests::{Answer, Cluster, Customer, ShiftedClock, assert_has, assert_lacks, hidden};
+use tests::{Cluster, ShiftedClock, assert_has, assert_lacks};
 
 const STOCK: &str = "id,title,topic,price,units\n1,Emma,novels,20,50\n2,Kim,novels,17,50\n";
 const ZONE: &str = "Pacific/Auckland";

@@ -102,11 +102,9 @@ async fn sales_from_lost_deliveries_are_kept_and_flagged_for_recount() {
     shop.assert_only_orders(&bought).await;
 
     // The copies of a cancelled order return, and a later retirement does not take its sale for a lost one.
-    let step = format!("/internal/orders/{}/step", bought[0].uuid);
-    let cancel = shop.operator().as_replica(Method::POST, "orderA", &step);
-    tests::Answer::to(cancel.json(&serde_json::json!({"to": "cancelled", "by": "", "lines": []})))
-        .await
-        .has_status(200);
+    let step = serde_json::json!({"order": bought[0].uuid, "to": "cancelled", "by": "", "lines": []});
+    let cancel = shop.operator().as_replica(Method::POST, "orderA", "/internal/orders/step");
+    tests::Answer::to(cancel.json(&step)).await.has_status(200);
     assert_eq!(shop.get("catalogB", "/item/1").await.integer("/item/0/count"), 7);
     let again = done(&shop, "catalog", &["retire", "catalogA", "--dry-run"]).await;
     assert!(again.contains("0 units of 0 titles, and 0 sales") && !again.contains("Count"), "{again}");

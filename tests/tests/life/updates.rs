@@ -16,7 +16,8 @@ use tests::trade::{payment, typed_amount};
 use tests::{Builder, Cluster, assert_has, seed};
 
 async fn read_order(service: &Service, number: &str) -> domain::order::Order {
-    let request = service.shop.operator().as_replica(reqwest::Method::GET, "orderA", &wire::paths::receipt(number));
+    let request =
+        service.shop.operator().as_replica(reqwest::Method::GET, "orderA", &format!("/internal/orders/{number}"));
     serde_json::from_value::<domain::order::Receipt>(tests::Answer::to(request).await.json()).expect("an order").order
 }
 

@@ -195,7 +195,7 @@ async fn import_waits_for_another_and_can_be_cancelled() {
     };
     tokio::time::timeout(TIMEOUT, waits).await.expect("it says soon that it waits");
     assert_eq!(books_of(&shop, "catalogA").await, books);
-    send_import_turn(&shop, Method::DELETE).await.has_status(204);
+    send_import_turn(&shop, Method::DELETE).await.has_status(200);
     let ended =
         tokio::time::timeout(TIMEOUT, import.wait()).await.expect("it is done soon").expect("it can be waited for");
     assert!(ended.success(), "{ended}");

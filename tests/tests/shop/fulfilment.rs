@@ -18,7 +18,7 @@ async fn advance_order(browser: &Customer, number: u64, to: &str) -> Answer {
 async fn wait_for_state(shop: &Cluster, order: &Bought, state: &str) {
     wait_until(KNOWN, "every order replica knows", async || {
         for name in ["orderA", "orderB"] {
-            let request = shop.operator().as_replica(Method::POST, name, wire::paths::LIST_ORDERS);
+            let request = shop.operator().as_replica(Method::POST, name, "/internal/listing/page");
             let page = serde_json::json!({ "number": 1, "size": 1000 });
             let query = serde_json::json!({ "query": { "filter": { "tab": { "state": state } }, "page": page } });
             let answer = request.json(&query).send().await.map_err(|error| error.to_string())?;

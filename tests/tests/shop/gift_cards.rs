@@ -115,7 +115,7 @@ async fn a_catalog_that_is_missing_from_a_list_decides_alone_until_it_is_retired
     shop.restart("catalogB").await;
 
     let take = json!({"take": {"draw": uuid::Uuid::new_v4(), "total": 600, "purpose": "counter"}});
-    let request = shop.operator().as_replica(Method::POST, "catalogB", wire::paths::CHANGE_BALANCES);
+    let request = shop.operator().as_replica(Method::POST, "catalogB", "/internal/balances/change");
     let refusal = Answer::to(request.json(&json!({"changes": [[card.id, take]], "by": "Till"}))).await;
     refusal.is_problem(503, "balances-unavailable");
     refusal.has_text(&["catalogA is missing from the env.cfg of catalogB"]);

@@ -201,11 +201,8 @@ async fn a_gift_whose_order_was_cancelled_can_be_given_again() {
     let page = ada.opens(&checkout(&to_give, "4")).await;
     let first = give_item(&ada, &to_give, &page, "4").await.has_status(303).header("location").replace("?found=1", "");
     let order = first.rsplit('/').next().expect("an id");
-    let step = format!("/internal/orders/{order}/step");
-    let cancel = shop
-        .operator()
-        .as_replica(Method::POST, "orderA", &step)
-        .json(&serde_json::json!({"to": "cancelled", "by": "", "lines": []}));
+    let step = serde_json::json!({"order": order, "to": "cancelled", "by": "", "lines": []});
+    let cancel = shop.operator().as_replica(Method::POST, "orderA", "/internal/orders/step").json(&step);
     Answer::to(cancel).await.has_status(200);
     assert_lacks_wording(&ben.opens(&to_give).await.text, &["Already taken"]);
     let page = ben.opens(&checkout(&to_give, "4")).await;

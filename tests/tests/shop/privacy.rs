@@ -72,7 +72,7 @@ impl Member {
         let request = browser.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", "her-first");
         let bought = browser.send(request.json(&lines)).await;
         let (number, order) = (bought.has_status(201).integer("/number"), bought.string("/uuid"));
-        let receipt = shop.operator().as_replica(Method::GET, "orderA", &wire::paths::receipt(number));
+        let receipt = shop.operator().as_replica(Method::GET, "orderA", &format!("/internal/orders/{number}"));
         let account = Answer::to(receipt).await.has_status(200).string("/order/buyer");
         assert!(!account.is_empty(), "it is hers");
         let list = path.rsplit('/').next().expect("an id").to_owned();

@@ -23,7 +23,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 use stock::Op;
 use uuid::Uuid;
-use wire::paths;
 
 /// Time between two checks whether all replicas agree.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
@@ -164,7 +163,7 @@ impl Shop {
         let mut books: Vec<ItemState> = Vec::new();
         loop {
             let after = books.last().map_or_default(|book| format!("&after={}", book.id));
-            let text = self.get(replica, &format!("{}?limit={PAGE_SIZE}{after}", paths::BOOKS)).await?;
+            let text = self.get(replica, &format!("/internal/books?limit={PAGE_SIZE}{after}")).await?;
             let page: Vec<ItemState> = serde_json::from_str(&text).during(format!("reading the books of {replica}"))?;
             let is_last = page.len() < PAGE_SIZE;
             books.extend(page);

@@ -12,6 +12,7 @@ use crate::shop::{Shop, client};
 use crate::waiting::WaitingView;
 use crate::wares;
 use domain::order::{Order, Receipt};
+use order_rules::calls::{ReadCustomer, ReadReceipt};
 use serde_json::{Value, json};
 use smtp_sink::SmtpSink;
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,7 +24,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::Mutex;
 use user_agent::DeskSession;
 use uuid::Uuid;
-use wire::paths;
+use wire::call::Call as _;
 
 /// A word in the name and the e-mail address of each customer.
 pub(crate) const MARK: &str = "personaldata";
@@ -188,7 +189,8 @@ impl HandledOrder {
     async fn read(&mut self, shop: &Shop, (order, replica): (&Order, Replica)) {
         self.invoices.extend(order.documents().map(|(_, document)| (document.series.clone(), document.serial)));
         if let Some(terms) = &order.terms {
-            self.data_copies += usize::from(shop.get(replica, &paths::customer(terms.customer)).await.is_ok());
+            self.data_copies +=
+                usize::from(shop.get(replica, &ReadCustomer { id: terms.customer }.address()).await.is_ok());
         }
     }
 }
@@ -198,7 +200,7 @@ async fn settled(shop: &Shop, id: Uuid, deadline: Instant) -> Result<Vec<Order>,
     loop {
         let mut copies = Vec::new();
         for replica in Replica::ORDERS {
-            let text = shop.get(replica, &paths::receipt(id)).await?;
+            let text = shop.get(replica, &ReadReceipt { id: id.to_string() }.address()).await?;
             copies.push(serde_json::from_str::<Receipt>(&text).during("reading an order")?.order);
         }
         let is_done = |order| order_rules::tasks::tasks(order).iter().all(|(_, due_ms)| *due_ms > 0);

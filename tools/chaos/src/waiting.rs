@@ -4,10 +4,10 @@ use crate::error::{ChaosError, While as _};
 use crate::fault::Replica;
 use crate::run_context::{REQUEST_TIMEOUT, RunContext};
 use crate::service::Service;
-use crate::shop::Shop;
-use crate::shop::client;
+use crate::shop::{Shop, client};
 use crate::wares::AWAITED;
 use domain::order::{Order, Receipt};
+use order_rules::calls::ReadReceipt;
 use rand::prelude::*;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -15,7 +15,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::Mutex;
 use uuid::Uuid;
-use wire::paths;
+use wire::call::Call as _;
 
 const PAUSE: Duration = Duration::from_millis(700);
 /// Time limit for the queues to come to rest: several sweeps, and the lease of a task.
@@ -135,7 +135,7 @@ impl Waiters {
             let earlier = std::mem::take(&mut view.orders);
             view.free = shop.books(Replica::CatalogA).await?.iter().map(|book| (book.id.0, book.count())).collect();
             for row in shop.orders(Replica::OrderA).await?.iter().filter(|row| AWAITED.contains(&row.item)) {
-                let text = shop.get(Replica::OrderA, &paths::receipt(row.uuid)).await?;
+                let text = shop.get(Replica::OrderA, &ReadReceipt { id: row.uuid.to_string() }.address()).await?;
                 view.orders.push(serde_json::from_str::<Receipt>(&text).during("reading an order")?.order);
             }
             if (earlier == view.orders && crate::judge::waiting::unfinished_work(&view).is_empty())

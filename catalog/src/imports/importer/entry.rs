@@ -1,9 +1,9 @@
 //! Adds one book that staff have typed. It takes a turn among the imports, so that no number gets two books.
 
-use super::{Importer, MAX_DRAWS, Stopped, send_to_home};
+use super::{ImportBooks, Importer, MAX_DRAWS, Stopped, send_to_home};
 use domain::message::{BookKey, ImportError, RowRemark};
 use domain::{ItemState, Problem, ProblemKind};
-use serve::CallError;
+use peers::CallError;
 use std::time::{Duration, Instant};
 use stock::Fields;
 use stock::command::NewBook;
@@ -37,8 +37,8 @@ impl Importer {
         for _ in 0..MAX_DRAWS {
             let id = self.next_id().await.map_err(unwritten)?;
             let book = NewBook { id, fields: fields.clone(), units: Some(units), drawn: true };
-            let path = format!("{}&typed=true", self.batch_path());
-            let answer = send_to_home(self.catalogs.clone(), self.catalogs.home_of(id).clone(), path, vec![book]).await;
+            let batch = ImportBooks { typed: true, ..self.batch(vec![book]) };
+            let answer = send_to_home(self.catalogs.clone(), self.catalogs.home_of(id).clone(), batch).await;
             if answer.shelved.map_err(to_problem)?.taken.is_empty() {
                 self.wait_until_synced().await;
                 return Ok(EntryOutcome::Added(id));

@@ -11,7 +11,6 @@ use std::path::Path;
 use std::sync::Arc;
 use wire::change::NoteRequest;
 use wire::import::{Excerpt, MissingCover};
-use wire::paths;
 use wire::supplier_list::SupplierList;
 
 impl Importer {
@@ -90,7 +89,7 @@ impl Importer {
         let cause = Cause { by: self.by.clone(), way: ChangeKind::List(SupplierList::number(supplier)) };
         let request = NoteRequest { cause, item: None, text: note.to_string(), note: Some(note) };
         let catalog = &self.catalogs.members[0];
-        let send = || self.catalogs.post::<()>(catalog, paths::NOTE_CHANGE, &request);
+        let send = || self.catalogs.call(catalog, &request);
         if let Err(error) = with_retries(send).await {
             tracing::warn!(%error, "can't add a supplier's list to the record of changes");
         }

@@ -65,6 +65,22 @@ pub struct TopSellersQuery {
     pub limit: u32,
 }
 
+/// A query for the sizes of the lists that have orders, by name.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct CountsQuery;
+
+/// A query for what all waiting orders need.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct DemandQuery;
+
+/// A query for the days that had sales.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct DailySalesQuery(pub Period);
+
+/// A query for the net cents of the taxed deliveries, by country.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct DeliveredSalesQuery(pub Period);
+
 /// An order with the encrypted data of its customer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SealedOrder {

@@ -1,17 +1,18 @@
 //! Watches this process's clocks for a jump, and records it in a file for the processes that start later.
 
 use super::jump::{ClockJump, JumpDetector, Reading};
-use crate::Insider;
-use crate::endpoint::{Endpoint, internal};
-use crate::input::Json;
-use actix_web::HttpResponse;
+use crate::call::{CallResult, handle};
+use crate::endpoint::Endpoint;
 use config::Paths;
 use parking_lot::Mutex;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 use std::{fs, io};
 
-/// The path at which each replica takes the confirmation of a [`ClockJump`].
-pub const CONFIRM_PATH: &str = "/internal/clock";
+wire::calls! {
+    // Confirms the jump, and returns the one that remains.
+    impl ClockJump -> Option<ClockJump> = change("/internal/clock").timeout(Duration::from_secs(3));
+}
 
 static WATCH: Mutex<Option<Watch>> = Mutex::new(None);
 
@@ -48,14 +49,14 @@ pub fn jump() -> Option<ClockJump> {
 }
 
 pub(crate) fn endpoint() -> Endpoint {
-    internal(CONFIRM_PATH).post(confirm)
+    handle(confirm)
 }
 
-async fn confirm(_: Insider, Json(confirmed): Json<ClockJump>) -> HttpResponse {
+async fn confirm((): (), confirmed: ClockJump) -> CallResult<ClockJump> {
     if let Some(watch) = WATCH.lock().as_mut() {
         watch.detector.confirm(read_clocks(), confirmed.to_ms);
     }
-    HttpResponse::Ok().json(jump())
+    Ok(jump())
 }
 
 fn record(file: &Path, jump: Option<ClockJump>) -> io::Result<()> {

@@ -1,16 +1,20 @@
 //! Tests calls between replicas and their errors.
 
-use crate::stage::{caller, free_port, listener, member, secrets, start};
+use crate::stage::{self, WAIT_TIMEOUT, caller, free_port, listener, member, secrets, start};
 use actix_web::HttpResponse;
 use actix_web::web::{self, ServiceConfig};
 use domain::{Problem, ProblemKind};
+use peers::CallError;
 use serde_json::{Value, json};
-use serve::{CallError, ClassicRefusal, Insider, Refusal};
+use serve::{ClassicRefusal, Insider, Refusal};
 use std::assert_matches;
 use std::time::Duration;
 use tokio::io::AsyncReadExt as _;
 
-const LONG: Duration = Duration::from_secs(10);
+wire::calls! {
+    struct Greet(Value) -> Value = change("/greet").timeout(WAIT_TIMEOUT);
+    struct Label { shelf: String, copies: Option<u32> } with text -> String = upload("/shelves/{shelf}");
+}
 
 async fn greet(insider: Insider, body: web::Json<Value>) -> web::Json<Value> {
     web::Json(json!({"from": insider.peer(), "said": body.into_inner()}))
@@ -35,7 +39,7 @@ async fn endless() -> HttpResponse {
 
 fn routes(config: &mut ServiceConfig) {
     config
-        .route("/greet", web::put().to(greet))
+        .route("/greet", web::post().to(greet))
         .route("/held", web::get().to(held))
         .route("/classic", web::get().to(classic))
         .route("/elsewhere", web::get().to(elsewhere))
@@ -48,14 +52,26 @@ async fn a_call_sends_the_credentials_and_name_of_its_replica() {
     let secrets = secrets();
     let shop = start(member("catalogA", 0), &secrets, routes);
     let caller = caller(&secrets);
-    let answer: Value = caller.put(&shop.member, "/greet", &json!([1, 2]), LONG).await.unwrap();
+    let answer: Value = caller.call(&shop.member, &Greet(json!([1, 2]))).await.unwrap();
     assert_eq!(answer, json!({"from": "orderA", "said": [1, 2]}));
-    let () = caller.get(&shop.member, "/nothing", LONG).await.unwrap();
+    let () = caller.call(&shop.member, &stage::get("/nothing")).await.unwrap();
 
-    let stranger = crate::stage::caller(&crate::stage::secrets());
-    let refused = stranger.put::<_, Value>(&shop.member, "/greet", &1, LONG).await.unwrap_err();
+    let stranger = stage::caller(&stage::secrets());
+    let refused = stranger.call(&shop.member, &Greet(json!(1))).await.unwrap_err();
     assert_matches!(&refused, CallError::Refused { problem, .. } if problem.kind == ProblemKind::WrongCluster,
         "{refused}");
+    shop.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_handler_gets_the_fields_and_bytes_of_an_upload() {
+    let secrets = secrets();
+    let shop = start(member("catalogA", 0), &secrets, |config| {
+        let echo = async |(): (), Label { shelf, copies, text }| Ok(format!("{shelf} {copies:?} {text:?}"));
+        serve::endpoint::register(config, vec![serve::handle(echo)], |resource| resource);
+    });
+    let label = Label { shelf: "ä/b %2F+&".into(), copies: Some(2), text: "new".into() };
+    assert_eq!(caller(&secrets).call(&shop.member, &label).await.unwrap(), r#"ä/b %2F+& Some(2) b"new""#);
     shop.stop().await;
 }
 
@@ -64,18 +80,18 @@ async fn an_error_contains_the_problem_of_the_other_replica_in_either_style() {
     let secrets = secrets();
     let shop = start(member("catalogA", 0), &secrets, routes);
     let caller = caller(&secrets);
-    let held = caller.get::<Value>(&shop.member, "/held", LONG).await.unwrap_err();
+    let held = caller.call(&shop.member, &stage::get::<Value>("/held")).await.unwrap_err();
     assert!(held.definite() && held.worth_another_replica(), "{held}");
     let CallError::Refused { problem, .. } = held else { panic!("{held}") };
     assert_eq!((problem.status, problem.kind.as_str()), (503, "held-elsewhere"));
     assert!(problem.request_id.is_some());
 
-    let gone = caller.get::<Value>(&shop.member, "/classic", LONG).await.unwrap_err();
+    let gone = caller.call(&shop.member, &stage::get::<Value>("/classic")).await.unwrap_err();
     assert!(gone.definite() && !gone.worth_another_replica(), "{gone}");
     let CallError::Refused { problem, .. } = gone else { panic!("{gone}") };
     assert_eq!((problem.status, problem.detail.as_str()), (404, "none left"));
 
-    let moved = caller.get::<Value>(&shop.member, "/elsewhere", LONG).await.unwrap_err();
+    let moved = caller.call(&shop.member, &stage::get::<Value>("/elsewhere")).await.unwrap_err();
     assert_matches!(&moved, CallError::Refused { problem, .. } if problem.status == 302);
     shop.stop().await;
 }
@@ -85,9 +101,9 @@ async fn an_answer_that_is_too_large_or_invalid_is_malformed() {
     let secrets = secrets();
     let shop = start(member("catalogA", 0), &secrets, routes);
     let caller = caller(&secrets).with_answers_up_to(64 * 1024);
-    let endless = caller.get::<Value>(&shop.member, "/endless", LONG).await.unwrap_err();
+    let endless = caller.call(&shop.member, &stage::get::<Value>("/endless")).await.unwrap_err();
     assert_matches!(&endless, CallError::Malformed { reason, .. } if reason.contains("65536"));
-    let strange = caller.get::<Vec<u8>>(&shop.member, "/healthz", LONG).await.unwrap_err();
+    let strange = caller.call(&shop.member, &stage::get::<Vec<u8>>("/healthz")).await.unwrap_err();
     assert_matches!(strange, CallError::Malformed { .. });
     shop.stop().await;
 }
@@ -95,7 +111,7 @@ async fn an_answer_that_is_too_large_or_invalid_is_malformed() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_replica_that_does_not_listen_is_unreachable_and_the_error_is_definite() {
     let absent = member("catalogB", free_port().await);
-    let error = caller(&secrets()).post::<_, Value>(&absent, "/", &1, LONG).await.unwrap_err();
+    let error = caller(&secrets()).call(&absent, &Greet(json!(1))).await.unwrap_err();
     assert_matches!(error, CallError::Unreachable { .. });
     assert!(error.definite() && error.worth_another_replica());
     assert!(error.to_string().starts_with("catalogB cannot be reached: "), "{error}");
@@ -106,7 +122,7 @@ async fn silent_replica_times_out_with_an_indefinite_error() {
     let (_listener, port) = listener().await;
     let paused = member("catalogB", port);
     let deadline = Duration::from_millis(50);
-    let error = caller(&secrets()).post::<_, Value>(&paused, "/", &1, deadline).await.unwrap_err();
+    let error = caller(&secrets()).with_timeout(deadline).call(&paused, &Greet(json!(1))).await.unwrap_err();
     assert_eq!(error, CallError::TimedOut { to: paused.name, after_ms: 50 });
     assert!(!error.definite() && error.worth_another_replica());
 }
@@ -120,7 +136,7 @@ async fn a_lost_connection_is_not_a_definite_error() {
         let mut head = [0; 16];
         connection.read_exact(&mut head).await.unwrap();
     });
-    let error = caller(&secrets()).post::<_, Value>(&dying, "/", &1, LONG).await.unwrap_err();
+    let error = caller(&secrets()).call(&dying, &Greet(json!(1))).await.unwrap_err();
     died.await.unwrap();
     assert_matches!(error, CallError::Broken { .. });
     assert!(!error.definite() && error.worth_another_replica());

@@ -1,14 +1,14 @@
 //! Tests the responses to invalid requests.
 
-use crate::stage::{Running, caller, client, member, secrets, start};
+use crate::stage::{self, Running, caller, client, member, secrets, start};
 use actix_web::web::{self, ServiceConfig};
 use actix_web::{HttpResponse, Responder, error};
+use peers::Caller;
 use reqwest::{Method, StatusCode};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use serve::input::{Form, Json, Query};
-use serve::{Caller, ErrorStyle, get_or_head, request_id};
-use std::time::Duration;
+use serve::{ErrorStyle, get_or_head, request_id};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -202,7 +202,7 @@ async fn own_id() -> impl Responder {
 
 async fn relayed(next: web::Data<(Caller, config::Member)>) -> String {
     let (caller, member) = next.get_ref();
-    caller.get(member, "/own_id", Duration::from_secs(5)).await.unwrap()
+    caller.call(member, &stage::get("/own_id")).await.unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread")]

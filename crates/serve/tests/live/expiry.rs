@@ -2,7 +2,8 @@
 
 use crate::stage::{WAIT_TIMEOUT, caller, listener, member, secrets, start};
 use actix_web::web::{self, ServiceConfig};
-use serve::{CallError, Fleet, Insider, input};
+use peers::{CallError, Fleet};
+use serve::{Insider, input};
 use std::assert_matches;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, copy_bidirectional};
@@ -11,6 +12,10 @@ use tokio::sync::mpsc;
 use tokio::time::{sleep, timeout};
 
 const DEADLINE: Duration = Duration::from_millis(400);
+
+wire::calls! {
+    struct Buy(u32) -> u32 = change("/buy").timeout(WAIT_TIMEOUT);
+}
 
 async fn buy(_: Insider, wish: input::Json<u32>) -> web::Json<u32> {
     web::Json(wish.into_inner())
@@ -59,14 +64,14 @@ async fn a_request_that_arrives_after_the_timeout_of_its_caller_is_refused() {
     let fleet = Fleet::watch(caller.clone(), vec![through.clone()]);
     assert!(fleet.until_ready(&through.name, WAIT_TIMEOUT).await);
 
-    let outcome = caller.post::<_, u32>(&through, "/buy", &7, DEADLINE).await;
+    let outcome = caller.with_timeout(DEADLINE).call(&through, &Buy(7)).await;
     assert_matches!(outcome, Err(CallError::TimedOut { .. }));
     let request = held.recv().await.unwrap();
     sleep(DEADLINE).await;
     let answer = deliver(&request, shop.member.listen_address(false)).await;
     assert!(answer.starts_with("HTTP/1.1 503") && answer.contains("expired"), "{answer}");
 
-    let outcome = tokio::spawn(async move { caller.post::<_, u32>(&through, "/buy", &7, WAIT_TIMEOUT).await });
+    let outcome = tokio::spawn(async move { caller.call(&through, &Buy(7)).await });
     let request = held.recv().await.unwrap();
     let answer = deliver(&request, shop.member.listen_address(false)).await;
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");

@@ -1,11 +1,11 @@
 //! Tests how [`Fleet`] tracks the state of replicas by probes and failed calls.
 
-use crate::stage::{WAIT_TIMEOUT, caller, free_port, listener, member, secrets, start};
+use crate::stage::{WAIT_TIMEOUT, caller, free_port, get, listener, member, secrets, start};
 use actix_web::web::ServiceConfig;
 use config::{Member, Secrets};
 use domain::timeouts::MAX_ROUND_TRIP;
+use peers::{CallError, Fleet, State};
 use serde_json::{Value, json};
-use serve::{CallError, Fleet, State};
 use std::assert_matches;
 use std::sync::Arc;
 use std::time::Duration;
@@ -42,7 +42,7 @@ async fn a_member_is_down_after_the_first_failed_call_and_ready_after_its_restar
     assert!(fleet.view()[0].rtt_us.is_some());
 
     shop.stop().await;
-    let error = caller(&secrets).get::<Value>(&replica, "/healthz", Duration::from_secs(5)).await.unwrap_err();
+    let error = caller(&secrets).call(&replica, &get::<Value>("/healthz")).await.unwrap_err();
     fleet.failed(&replica.name, &error);
     assert!(!fleet.is_ready(&replica.name), "at once, without a probe");
     assert!(fleet.ready().is_empty());
@@ -60,7 +60,7 @@ async fn a_refused_call_does_not_mark_its_replica_down() {
     let shop = start(member("catalogA", 0), &secrets, no_routes);
     let fleet = watch(&secrets, &[&shop.member]);
     assert!(fleet.until_any_ready(WAIT_TIMEOUT).await);
-    let refused = caller(&secrets).get::<Value>(&shop.member, "/nowhere", Duration::from_secs(5)).await.unwrap_err();
+    let refused = caller(&secrets).call(&shop.member, &get::<Value>("/nowhere")).await.unwrap_err();
     fleet.failed(&shop.member.name, &refused);
     fleet.failed(&shop.member.name, &CallError::Busy { to: shop.member.name.clone() });
     assert!(fleet.is_ready(&shop.member.name));

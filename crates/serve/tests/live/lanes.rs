@@ -5,12 +5,17 @@ use actix_web::web::{self, Data, ServiceConfig};
 use domain::{Problem, ProblemKind};
 use futures::future::join_all;
 use parking_lot::Mutex;
-use serve::{BatchLimits, BatchQueue, CallError, Refusal, request_id};
+use peers::{BatchLimits, BatchQueue, CallError};
+use serve::{Refusal, request_id};
 use std::assert_matches;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
+
+wire::calls! {
+    struct Square(Vec<u64>) -> Vec<u64> = change("/internal/square");
+}
 
 /// A replica that squares numbers. The test controls when it handles a batch.
 #[derive(Clone)]
@@ -30,16 +35,17 @@ impl Squarer {
     }
 
     fn start(&self) -> (Running, BatchQueue<u64, u64>) {
-        self.start_with(BatchLimits { deadline: WAIT_TIMEOUT, ..BatchLimits::default() })
+        self.start_with(BatchLimits::default(), WAIT_TIMEOUT)
     }
 
-    fn start_with(&self, limits: BatchLimits) -> (Running, BatchQueue<u64, u64>) {
+    fn start_with(&self, limits: BatchLimits, timeout: Duration) -> (Running, BatchQueue<u64, u64>) {
         let secrets = secrets();
         let squarer = Data::new(self.clone());
         let running = start(member("catalogA", 0), &secrets, move |config: &mut ServiceConfig| {
             config.app_data(squarer.clone()).route("/internal/square", web::post().to(square));
         });
-        let batch_queue = BatchQueue::new(caller(&secrets), running.member.clone(), "/internal/square", limits);
+        let batch_queue =
+            BatchQueue::new(caller(&secrets).with_timeout(timeout), running.member.clone(), Square, limits);
         (running, batch_queue)
     }
 
@@ -131,8 +137,7 @@ async fn requests_that_wait_for_a_slot_are_sent_as_one_batch_in_order() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_request_is_busy_at_once_if_the_queue_is_full() {
     let squarer = Squarer::new(0);
-    let (running, batch_queue) =
-        squarer.start_with(BatchLimits { batch: 8, in_flight: 1, queue: 3, deadline: WAIT_TIMEOUT });
+    let (running, batch_queue) = squarer.start_with(BatchLimits { batch: 8, in_flight: 1, queue: 3 }, WAIT_TIMEOUT);
     let first = tokio::spawn({
         let batch_queue = batch_queue.clone();
         async move { batch_queue.ask(1).await }
@@ -154,7 +159,7 @@ async fn a_request_is_busy_at_once_if_the_queue_is_full() {
 async fn a_timeout_of_a_call_is_returned_to_all_its_callers() {
     let squarer = Squarer::new(0);
     let deadline = Duration::from_millis(100);
-    let (running, batch_queue) = squarer.start_with(BatchLimits { deadline, ..BatchLimits::default() });
+    let (running, batch_queue) = squarer.start_with(BatchLimits::default(), deadline);
     for answer in timeout(WAIT_TIMEOUT, join_all((1..=3).map(|number| batch_queue.ask(number)))).await.unwrap() {
         assert_eq!(answer, Err(CallError::TimedOut { to: running.member.name.clone(), after_ms: 100 }));
     }
@@ -165,8 +170,7 @@ async fn a_timeout_of_a_call_is_returned_to_all_its_callers() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_queued_request_is_not_sent_if_its_future_was_dropped() {
     let squarer = Squarer::new(0);
-    let (running, batch_queue) =
-        squarer.start_with(BatchLimits { batch: 8, in_flight: 1, queue: 8, deadline: WAIT_TIMEOUT });
+    let (running, batch_queue) = squarer.start_with(BatchLimits { batch: 8, in_flight: 1, queue: 8 }, WAIT_TIMEOUT);
     let mut first = Box::pin(batch_queue.ask(1));
     assert!(futures::poll!(&mut first).is_pending());
     squarer.batch_arrives().await;
@@ -185,7 +189,7 @@ async fn a_queued_request_is_not_sent_if_its_future_was_dropped() {
 async fn an_error_of_a_call_is_returned_to_all_its_callers_and_the_queue_continues() {
     let squarer = Squarer::new(0);
     let (running, batch_queue) =
-        squarer.start_with(BatchLimits { in_flight: 1, deadline: WAIT_TIMEOUT, ..BatchLimits::default() });
+        squarer.start_with(BatchLimits { in_flight: 1, ..BatchLimits::default() }, WAIT_TIMEOUT);
     // Requests that arrive while the slot is taken are one batch.
     let mut first = Box::pin(batch_queue.ask(1));
     assert!(futures::poll!(&mut first).is_pending());
@@ -212,7 +216,7 @@ async fn an_error_of_a_call_is_returned_to_all_its_callers_and_the_queue_continu
 #[tokio::test(flavor = "multi_thread")]
 async fn all_callers_learn_that_the_replica_is_unreachable() {
     let absent = member("catalogB", free_port().await);
-    let batch_queue: BatchQueue<u64, u64> = BatchQueue::new(caller(&secrets()), absent, "/", BatchLimits::default());
+    let batch_queue: BatchQueue<u64, u64> = BatchQueue::new(caller(&secrets()), absent, Square, BatchLimits::default());
     for answer in join_all((0..20).map(|number| batch_queue.ask(number))).await {
         let error = answer.unwrap_err();
         assert_matches!(error, CallError::Unreachable { .. });

@@ -1,14 +1,13 @@
 //! Tests calls between replicas on different machines. Other loopback addresses stand for the other machines.
 
-use crate::stage::{Running, caller, member, secrets, start, start_with};
+use crate::stage::{self, Running, caller, member, secrets, start, start_with};
 use actix_web::web;
 use config::{CertificateFiles, Secrets};
-use serve::{Caller, Certificate, Insider, Operator, OwnMachine};
+use peers::Caller;
+use serve::{Certificate, Insider, Operator, OwnMachine};
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
-
-const TIMEOUT: Duration = Duration::from_secs(5);
 
 async fn replicas_only(_: Insider) -> &'static str {
     "\"for replicas\""
@@ -51,7 +50,7 @@ async fn get_from(source: [u8; 4], shop: &Running, path: &str, secrets: &Secrets
 async fn replicas_call_each_other_with_certificates_of_their_cluster_only() {
     let ours = secrets_of_several_machines();
     let shop = shop(&ours);
-    let ask = async |caller: Caller| caller.get::<String>(&shop.member, "/replicas", TIMEOUT).await;
+    let ask = async |caller: Caller| caller.call(&shop.member, &stage::get::<String>("/replicas")).await;
     assert_eq!(ask(caller(&ours)).await.unwrap(), "for replicas");
     let stranger = ask(caller(&secrets_of_several_machines())).await.unwrap_err();
     assert!(stranger.definite() && stranger.shows_it_is_down(), "nothing was sent: {stranger}");
@@ -63,7 +62,7 @@ async fn a_replica_sends_nothing_to_a_server_without_a_certificate_of_its_cluste
     let ours = secrets_of_several_machines();
     for other in [secrets_of_several_machines(), secrets()] {
         let shop = shop(&other);
-        let refused = caller(&ours).get::<String>(&shop.member, "/public", TIMEOUT).await.unwrap_err();
+        let refused = caller(&ours).call(&shop.member, &stage::get::<String>("/public")).await.unwrap_err();
         assert!(refused.definite(), "{refused}");
         shop.stop().await;
     }
@@ -103,7 +102,7 @@ async fn customers_use_https_while_replicas_use_the_certificates_of_their_cluste
     assert_eq!((plain.status().as_u16(), plain.headers()["location"].to_str().unwrap()), (308, secure.as_str()));
     assert_eq!(get(shop.url("/healthz")).await.status(), 200);
     assert_eq!(get_from([127, 0, 0, 1], &shop, "/public", &ours).await.0, 200, "the same machine");
-    let replica: String = caller(&ours).get(&shop.member, "/replicas", TIMEOUT).await.unwrap();
+    let replica: String = caller(&ours).call(&shop.member, &stage::get("/replicas")).await.unwrap();
     assert_eq!(replica, "for replicas");
 
     let later_customer = new_certificate(&files, [127, 0, 0, 2]);
@@ -154,10 +153,10 @@ async fn replicas_from_before_and_after_a_restore_refuse_each_other() {
         let new = Secrets { restores: vec![config::Restore { at_ms: 2, backup_ms: 1 }], ..old.clone() };
         for (server, client) in [(&old, &new), (&new, &old)] {
             let shop = shop(server);
-            let ask = async |secrets| caller(secrets).get::<String>(&shop.member, "/replicas", TIMEOUT).await;
+            let ask = async |secrets| caller(secrets).call(&shop.member, &stage::get::<String>("/replicas")).await;
             assert!(ask(server).await.is_ok());
             // Between machines, the handshake fails already.
-            assert_eq!(matches!(ask(client).await.unwrap_err(), serve::CallError::Refused { .. }), !old.encrypt);
+            assert_eq!(matches!(ask(client).await.unwrap_err(), peers::CallError::Refused { .. }), !old.encrypt);
             shop.stop().await;
         }
     }

@@ -2,12 +2,17 @@
 
 use actix_web::web::ServiceConfig;
 use config::{Member, Secrets};
-use serve::{Bound, Caller, Certificate, Limits, Readiness, ServeError, Server, Stopper};
+use peers::Caller;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serve::{Bound, Certificate, Limits, Readiness, ServeError, Server, Stopper};
+use std::marker::PhantomData;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
+use wire::call::{Call, Route};
 
 /// Timeout of the tests, long enough for a busy machine.
 pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
@@ -33,6 +38,23 @@ pub(crate) fn client() -> reqwest::Client {
 /// A client of the cluster with these secrets.
 pub(crate) fn caller(secrets: &Secrets) -> Caller {
     Caller::new(secrets, &"orderA".parse().unwrap())
+}
+
+/// A GET of any path, with the response `T`.
+#[derive(Serialize)]
+pub(crate) struct Get<T>(&'static str, PhantomData<fn() -> T>);
+
+pub(crate) fn get<T>(path: &'static str) -> Get<T> {
+    Get(path, PhantomData)
+}
+
+impl<T: DeserializeOwned + Send + 'static> Call for Get<T> {
+    type Response = T;
+    const ROUTE: Route = Route::get("/").timeout(WAIT_TIMEOUT);
+
+    fn address(&self) -> String {
+        self.0.to_owned()
+    }
 }
 
 pub(crate) struct Running {

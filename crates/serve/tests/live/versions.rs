@@ -1,11 +1,10 @@
 //! Tests that replicas of different versions refuse each other.
 
-use crate::stage::{WAIT_TIMEOUT, caller, client, listener, member, secrets, start};
-use actix_web::HttpResponse;
-use actix_web::web;
+use crate::stage::{self, caller, client, listener, member, secrets, start};
+use actix_web::{HttpResponse, web};
+use peers::{CallError, Fleet, State};
 use serde_json::Value;
 use serve::version::VERSION;
-use serve::{CallError, Fleet, State};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
 #[tokio::test(flavor = "multi_thread")]
@@ -43,7 +42,7 @@ async fn a_caller_takes_another_version_for_neither_ready_nor_down() {
             }
         });
         let (peer, caller) = (member("catalogB", port), caller(&secrets()));
-        let error = caller.get::<Value>(&peer, "/item/1", WAIT_TIMEOUT).await.unwrap_err();
+        let error = caller.call(&peer, &stage::get::<Value>("/item/1")).await.unwrap_err();
         assert_eq!(error, CallError::OtherVersion { to: peer.name.clone(), version: version.into() });
         assert_eq!(Fleet::look_at(&caller, &peer).await.state, State::NotReady(error.to_string()));
         server.abort();

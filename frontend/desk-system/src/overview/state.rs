@@ -2,8 +2,8 @@
 
 use crate::events::{Cause, Event, EventKind};
 use config::{ReplicaName, Tier};
-use serve::stand_in::stand_in_for;
-use serve::{Seen, State};
+use peers::stand_in::stand_in_for;
+use peers::{Seen, State};
 use text::Texts;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use super::{Check, OperatorStep, Sign, answers, find, lag, others};
 use config::{Member, ReplicaName, Tier};
-use serve::State;
+use peers::State;
 use shop::system::census::ReplicaStatus;
 use text::areas::DeskPlanTexts;
 use wire::cart::Layouts;

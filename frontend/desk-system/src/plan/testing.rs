@@ -1,8 +1,8 @@
 //! Replicas for the tests of plans.
 
 use config::{Member, ReplicaName};
+use peers::{Seen, State};
 use serde_json::{Value, json};
-use serve::{Seen, State};
 use shop::system::census::ReplicaStatus;
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;

@@ -4,10 +4,7 @@ use super::{Alarms, TICK};
 use domain::note::Note;
 use domain::{OperatorName, Problem};
 use futures::future::join_all;
-use serve::clock::{self, CONFIRM_PATH, ClockJump};
-use std::time::Duration;
-
-const TIMEOUT: Duration = Duration::from_secs(3);
+use serve::clock::{self, ClockJump};
 
 impl Alarms {
     /// Confirms the jump that a page has shown. A replica that misses the confirmation may raise the alarm again.
@@ -16,12 +13,11 @@ impl Alarms {
     /// 503 if a replica that has raised the alarm does not answer. A retry is safe.
     pub async fn confirm_clock(&self, jump: ClockJump, by: &OperatorName) -> Result<(), Problem> {
         // A replica may not have been probed since the jump, so all that run are told.
-        let others = self.others().filter(|seen| !matches!(seen.state, serve::State::Down(_)));
+        let others = self.others().filter(|seen| !matches!(seen.state, peers::State::Down(_)));
         let others = others.map(|seen| (seen.member, seen.clock_jump.is_some()));
         let own = (self.config.member().clone(), clock::jump().is_some());
         let calls = others.chain([own]).map(async |(member, has_jumped)| {
-            let remaining: Result<Option<ClockJump>, _> =
-                self.frontends.caller().post(&member, CONFIRM_PATH, &jump, TIMEOUT).await;
+            let remaining = self.frontends.caller().call(&member, &jump).await;
             has_jumped.then_some(remaining)
         });
         // Only the answers of the replicas that raised the alarm say whether it is over.

@@ -5,16 +5,14 @@ use super::fault::{PaymentFault, Translations};
 use super::record::{Channel, Record};
 use super::webhook::CallFailure;
 use crate::{Config, Operations};
-use actix_web::HttpResponse;
 use actix_web::web::Data;
 use config::Member;
 use domain::online_payment::provider::Failure;
 use futures::future::join_all;
 use mail::SendError;
 use serde::{Deserialize, Serialize};
-use serve::Insider;
-use serve::endpoint::{Endpoint, internal};
-use serve::input::Json;
+use serve::endpoint::Endpoint;
+use serve::{CallResult, handle};
 use shop::orders::payment_provider::Status;
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -22,10 +20,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io};
 use text::Language;
-use wire::paths;
 
-const PATH: &str = "/internal/alarms";
-const TIMEOUT: Duration = Duration::from_secs(3);
 /// Maximum size of a record, which has less than a kilobyte for each replica.
 const RECORD_BYTES: usize = 256 * 1024;
 
@@ -55,21 +50,25 @@ pub(super) struct LocalStatus {
 
 /// The answer to a record.
 #[derive(Serialize, Deserialize)]
-struct ExchangeResponse {
+pub(crate) struct ExchangeResponse {
     record: Record,
     status: LocalStatus,
 }
 
-/// Returns the endpoint for other frontends, within the scope `/internal`.
-pub(crate) fn endpoint() -> Endpoint {
-    internal(paths::within_scope(PATH)).body_up_to(RECORD_BYTES).log_only_failures().post(answer)
+wire::calls! {
+    impl Record -> ExchangeResponse = change("/internal/alarms").timeout(Duration::from_secs(3));
 }
 
-async fn answer(operations: Data<Operations>, _: Insider, record: Json<Record>) -> HttpResponse {
+/// Returns the endpoint for other frontends.
+pub(crate) fn endpoint() -> Endpoint {
+    handle(answer).body_up_to(RECORD_BYTES)
+}
+
+async fn answer(operations: Data<Operations>, record: Record) -> CallResult<Record> {
     // One lock for both, so that a notice that is being sent shows either as a claim or in the record.
     let mut state = operations.alarms.state.lock();
-    state.record.merge(record.into_inner());
-    HttpResponse::Ok().json(ExchangeResponse { record: state.record.clone(), status: state.own.clone() })
+    state.record.merge(record);
+    Ok(ExchangeResponse { record: state.record.clone(), status: state.own.clone() })
 }
 
 impl Alarms {
@@ -77,7 +76,7 @@ impl Alarms {
     pub(super) async fn exchange(&self, others: &[Member]) -> Vec<LocalStatus> {
         let record = self.state.lock().record.clone();
         let caller = self.frontends.caller();
-        let calls = others.iter().map(|other| caller.post::<_, ExchangeResponse>(other, PATH, &record, TIMEOUT));
+        let calls = others.iter().map(|other| caller.call(other, &record));
         let responses = join_all(calls).await;
         let mut state = self.state.lock();
         let mut statuses = Vec::new();

@@ -7,7 +7,7 @@ use crate::backups::BackupFault;
 use crate::offsite_copy::OffsiteFault;
 use backup::status::BackupStage;
 use config::{ReplicaName, Tier};
-use serve::State;
+use peers::State;
 use serve::certificate::CertificateStatus;
 use serve::clock::ClockJump;
 use serve::disk::{DiskStatus, Space};

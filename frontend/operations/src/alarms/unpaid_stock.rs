@@ -3,7 +3,7 @@
 use super::fault::Fault;
 use domain::Fulfilment;
 use order_rules::unpaid::is_unusual_share;
-use serve::{Fleet, State};
+use peers::{Fleet, State};
 use shop::Shop;
 use shop::order_reader::listing::{OrderFilter, Page, PaymentFilter, Tab};
 use std::collections::BTreeMap;
@@ -37,7 +37,7 @@ impl UnpaidStock {
 
 /// Catalogs that share a database have one actor, whose units count once.
 fn copies_for_sale(catalogs: &Fleet) -> Option<u64> {
-    let units_of_actor = |seen: serve::Seen| {
+    let units_of_actor = |seen: peers::Seen| {
         let detail = matches!(seen.state, State::Ready).then(|| CatalogDetail::from_json(&seen.detail))?;
         detail.journal.actor.zip(detail.units_held)
     };

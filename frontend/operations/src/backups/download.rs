@@ -1,12 +1,14 @@
 //! Reads a backup in parts, from this machine's disk or from another frontend, so that its size does not matter.
 
-use super::{Backups, http};
+use super::Backups;
+use super::http::ReadBackupPart;
 use actix_web::web::Bytes;
 use backup::directory::BackupFile;
 use config::Member;
 use domain::{Problem, ProblemKind};
 use futures::{Stream, stream};
-use serve::{Caller, clock};
+use peers::Caller;
+use serve::clock;
 use std::io::{self, SeekFrom};
 use std::time::Duration;
 use tokio::fs::File;
@@ -14,8 +16,6 @@ use tokio::io::{AsyncReadExt as _, AsyncSeekExt as _};
 
 /// Size of a part, in bytes.
 const PART_BYTES: usize = 1024 * 1024;
-/// Timeout for a part from another frontend.
-const PART_TIMEOUT: Duration = Duration::from_secs(30);
 /// How often a part is requested again, and the delay before that. A download outlasts a restart of the other frontend.
 const RETRIES: u32 = 10;
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -58,19 +58,19 @@ impl Download {
                 part
             }
             Source::Frontend(caller, member) => {
-                fetch(caller, member, &http::part_path(&self.file.name, offset)).await?
+                fetch(caller, member, &ReadBackupPart { name: self.file.name.clone(), offset }).await?
             }
         };
         if part.is_empty() { Err(io::ErrorKind::UnexpectedEof.into()) } else { Ok(part.into()) }
     }
 }
 
-async fn fetch(caller: &Caller, member: &Member, path: &str) -> io::Result<Vec<u8>> {
+async fn fetch(caller: &Caller, member: &Member, request: &ReadBackupPart) -> io::Result<Vec<u8>> {
     let mut retries = 0;
     loop {
-        match caller.get_bytes(member, path, PART_TIMEOUT).await {
+        match caller.call(member, request).await {
             Err(error) if error.worth_another_replica() && retries < RETRIES => retries += 1,
-            result => return result.map_err(io::Error::other),
+            result => return result.map(|part| part.0).map_err(io::Error::other),
         }
         tokio::time::sleep(RETRY_DELAY).await;
     }

@@ -1,62 +1,41 @@
 //! What frontends ask each other about backups: their reports, a backup now, and the parts of a file.
 
 use super::download::{not_found, unreadable};
+use super::report::Report;
 use crate::Operations;
-use actix_web::HttpResponse;
-use actix_web::http::header::ContentType;
-use actix_web::web::{Data, Path};
-use serde::{Deserialize, Serialize};
-use serve::Insider;
-use serve::endpoint::{Endpoint, internal};
-use serve::input::{Json, Query};
+use actix_web::web::Data;
+use serve::endpoint::Endpoint;
 use serve::reply::Refusal;
+use serve::{CallResult, RawResponse, handle};
+use std::time::Duration;
+use wire::call::Blob;
 
-/// The address of a frontend's report, and of requests for a backup.
-pub(super) const PATH: &str = "/internal/backups";
-
-#[derive(Debug, Deserialize, Serialize)]
-pub(super) struct BackupRequest {
+wire::calls! {
+    pub(super) struct ReadBackups -> Report = get("/internal/backups").timeout(Duration::from_secs(2));
     /// Requests with the same key make one backup.
-    pub(super) key: String,
+    pub(super) struct RequestBackup { key: String } -> () = change("/internal/backups").timeout(Duration::from_secs(2));
+    pub(super) struct ReadBackupPart { name: String, #[serde(default)] offset: u64 }
+        -> Blob = get("/internal/backups/{name}").timeout(Duration::from_secs(30));
 }
 
-#[derive(Debug, Default, Deserialize)]
-#[serde(default)]
-struct PartQuery {
-    offset: u64,
-}
-
-/// Returns the endpoints for other frontends, within the scope `/internal`.
+/// Returns the endpoints for other frontends.
 pub fn endpoints() -> Vec<Endpoint> {
-    vec![
-        internal("/backups").log_only_failures().read(report).post(request),
-        internal("/backups/{name}").log_only_failures().get(part),
-    ]
+    vec![handle(report).and(handle(request)), handle(part)]
 }
 
-/// Returns the address of the part of a backup that begins at `offset`.
-pub(super) fn part_path(name: &str, offset: u64) -> String {
-    format!("{PATH}/{name}?offset={offset}")
-}
-
-async fn report(operations: Data<Operations>, _: Insider) -> HttpResponse {
+async fn report(operations: Data<Operations>, _: ReadBackups) -> CallResult<ReadBackups> {
     operations.backups.read_disk().await;
-    HttpResponse::Ok().json(operations.backups.state.lock().own_report())
+    Ok(operations.backups.state.lock().own_report().clone())
 }
 
-async fn request(operations: Data<Operations>, _: Insider, Json(request): Json<BackupRequest>) -> HttpResponse {
+async fn request(operations: Data<Operations>, request: RequestBackup) -> CallResult<RequestBackup> {
     operations.backups.request_here(&request.key).await;
-    HttpResponse::NoContent().finish()
+    Ok(())
 }
 
-async fn part(
-    operations: Data<Operations>,
-    _: Insider,
-    name: Path<String>,
-    Query(query): Query<PartQuery>,
-) -> Result<HttpResponse, Refusal> {
-    let download = operations.backups.open(&name).await?;
+async fn part(operations: Data<Operations>, query: ReadBackupPart) -> Result<RawResponse<Blob>, Refusal> {
+    let download = operations.backups.open(&query.name).await?;
     let mut download = download.filter(|download| query.offset < download.file.bytes).ok_or_else(not_found)?;
     let part = download.part(query.offset).await.map_err(|error| unreadable(&error))?;
-    Ok(HttpResponse::Ok().insert_header(ContentType::octet_stream()).body(part))
+    Ok(RawResponse::from_bytes(part))
 }

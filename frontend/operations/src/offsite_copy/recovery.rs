@@ -4,13 +4,10 @@
 
 use super::{CALL_TIMEOUT, OffsiteCopy, Target};
 use crate::Operations;
-use actix_web::HttpResponse;
 use actix_web::web::Data;
 use offsite::RecoveryRecord;
-use serve::Insider;
-use serve::endpoint::{Endpoint, internal};
-
-const PATH: &str = "/internal/offsite/recovery";
+use serve::endpoint::Endpoint;
+use serve::handle;
 
 impl OffsiteCopy {
     /// Whether the latest recovery file was made for other settings than those in force.
@@ -39,7 +36,7 @@ impl OffsiteCopy {
             Some(record) if !record.fits(target) => {
                 let caller = self.frontends.caller();
                 for member in self.frontends.others_up() {
-                    let answer = caller.get::<Option<RecoveryRecord>>(&member, PATH, CALL_TIMEOUT).await;
+                    let answer = caller.call(&member, &ReadRecoveryRecord).await;
                     if answer.ok().flatten().is_some_and(|other| !other.is_assumed && other.fits(target)) {
                         self.note_recovery_file(target);
                     }
@@ -54,9 +51,11 @@ impl OffsiteCopy {
     }
 }
 
-/// The endpoint at which other frontends get the record, within the scope `/internal`.
+wire::calls! {
+    struct ReadRecoveryRecord -> Option<RecoveryRecord> = get("/internal/offsite/recovery").timeout(CALL_TIMEOUT);
+}
+
+/// The endpoint at which other frontends get the record.
 pub(crate) fn endpoint() -> Endpoint {
-    let record =
-        async |operations: Data<Operations>, _: Insider| HttpResponse::Ok().json(operations.offsite.recovery_record());
-    internal("/offsite/recovery").log_only_failures().read(record)
+    handle(async |operations: Data<Operations>, _: ReadRecoveryRecord| Ok(operations.offsite.recovery_record()))
 }

@@ -5,6 +5,7 @@
 
 use crate::Shop;
 use domain::Problem;
+use order_rules::calls::ReadTradeSoFar;
 use text::Texts;
 
 /// Why the currency can't be changed any more.
@@ -22,7 +23,7 @@ impl CurrencyLock {
     /// # Errors
     /// 503 if the orders or the books can't be read.
     pub async fn find(shop: &Shop) -> Result<Option<Self>, Problem> {
-        let trade = shop.orders.orders.trade_so_far().await?;
+        let trade = shop.orders.orders.call(&ReadTradeSoFar).await?;
         if trade.has_documents {
             return Ok(Some(Self::Documents));
         }

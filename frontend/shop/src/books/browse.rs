@@ -17,6 +17,7 @@ use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem, ProblemKind};
 use futures::{StreamExt, TryStreamExt};
 use session::Seen;
+use wire::calls::{ListIdRanges, ListIds};
 
 use journal::Hash;
 use parking_lot::Mutex;
@@ -131,12 +132,12 @@ impl Browse {
 
     /// Returns the numbers of the ranges of `size` ids that contain a book.
     pub async fn id_ranges(&self, size: u32) -> Result<Vec<u32>, Problem> {
-        Ok(self.0.catalogs.id_ranges(size).await?)
+        Ok(self.0.catalogs.read(&ListIdRanges { size }).await?)
     }
 
     /// Returns the ids in a range whose books stand for their title.
     pub async fn ids(&self, from: u64, below: u64) -> Result<Vec<ItemId>, Problem> {
-        Ok(self.0.catalogs.ids(from, below).await?)
+        Ok(self.0.catalogs.read(&ListIds { from, below }).await?)
     }
 
     /// Returns a book that customers may see and buy.

@@ -6,6 +6,7 @@ use domain::{ItemId, ItemState, OperatorName, Problem};
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
 use uuid::Uuid;
+use wire::calls::{CancelImport, ListBadRows, ListBooks, ListTags, ReadImport, RepeatImport, UndoImport};
 use wire::import::{BadRow, ImportOptions, Status, Tag};
 
 const EXPORT_PAGE: usize = 500;
@@ -34,35 +35,35 @@ impl Imports {
 
     /// Returns the progress of an import.
     pub async fn status(&self, catalog: &str, id: Uuid) -> Result<Status, Problem> {
-        self.catalogs.import(catalog, id).await
+        self.catalogs.call_at(catalog, &ReadImport { id }).await
     }
 
     /// Returns at most `limit` rows that an import refused.
     pub async fn bad_rows(&self, catalog: &str, id: Uuid, limit: usize) -> Result<Vec<BadRow>, Problem> {
-        self.catalogs.bad_rows(catalog, id, limit).await
+        self.catalogs.call_at(catalog, &ListBadRows { id, limit: Some(limit) }).await
     }
 
     /// Checks or imports an uploaded file again, with other options.
     pub async fn import_again(&self, catalog: &str, id: Uuid, options: &ImportOptions) -> Result<(), Problem> {
-        self.catalogs.import_again(catalog, id, options).await
+        self.catalogs.call_at(catalog, &RepeatImport { id, options: options.clone() }).await
     }
 
     /// Starts to take back the fields that an import has changed.
     pub async fn undo(&self, catalog: &str, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
-        self.catalogs.undo_import(catalog, id, by).await
+        self.catalogs.call_at(catalog, &UndoImport { id, by: by.clone() }).await
     }
 
     /// Returns the most common tags of an imported file.
     pub async fn tags(&self, catalog: &str, id: Uuid) -> Result<Vec<Tag>, Problem> {
-        self.catalogs.import_tags(catalog, id).await
+        self.catalogs.call_at(catalog, &ListTags { id }).await
     }
 
     /// Returns the next books of an export; none at its end. They do not go through the cache.
     pub async fn export_page(&self, after: Option<ItemId>) -> Result<Vec<ItemState>, Problem> {
-        Ok(self.catalogs.books(None, false, after, EXPORT_PAGE).await?)
+        Ok(self.catalogs.read(&ListBooks { topic: None, below: false, after, limit: EXPORT_PAGE }).await?)
     }
 
     pub async fn cancel(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {
-        self.catalogs.cancel_import(catalog, id).await
+        self.catalogs.call_at(catalog, &CancelImport { id }).await
     }
 }

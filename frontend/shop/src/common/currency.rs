@@ -3,12 +3,12 @@
 use domain::{Problem, ProblemKind};
 use parking_lot::RwLock;
 use payments::stripe::{currency_for, minimum_cents};
-use serve::fleet::{Seen, State};
-use serve::{Caller, Fleet};
+use peers::fleet::{Seen, State};
+use peers::{Caller, Fleet};
 use std::ops::Deref;
 use std::time::Duration;
+use wire::calls::{ChooseCurrency, NameCurrency};
 use wire::currency::{DEFAULT_SIGN, ShopCurrency};
-use wire::paths;
 use wire::readiness::CatalogDetail;
 
 /// Returns the least that the payment provider takes, in cents; 0 in a currency that it does not know.
@@ -18,7 +18,6 @@ pub(crate) fn smallest_payment(currency: &str) -> u64 {
 
 /// Time between two looks at the reports of the catalogs.
 const INTERVAL: Duration = Duration::from_millis(250);
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The sign after prices, as a `str`. Until a catalog has answered, it is the named one, or else empty.
 pub struct Currency {
@@ -59,9 +58,8 @@ impl Currency {
         let mut is_stored = false;
         // Catalogs would follow each other within seconds, but an import may come sooner.
         for catalog in self.catalogs.view().iter().filter(|seen| is_ready(seen)) {
-            let response: Result<ShopCurrency, _> =
-                self.caller.post(&catalog.member, paths::DESK_CURRENCY, &code, REQUEST_TIMEOUT).await;
-            if let Ok(stored) = response {
+            let response = self.caller.call(&catalog.member, &ChooseCurrency(code.to_owned())).await;
+            if let Ok(Some(stored)) = response {
                 self.learn(stored);
                 is_stored = true;
             }
@@ -86,9 +84,8 @@ impl Currency {
     /// Returns whether a catalog has answered.
     async fn name_to_catalog(&self, named: &str) -> bool {
         for catalog in self.catalogs.view().iter().filter(|seen| is_ready(seen)) {
-            let response: Result<ShopCurrency, _> =
-                self.caller.post(&catalog.member, paths::CURRENCY, &named, REQUEST_TIMEOUT).await;
-            let Ok(stored) = response else { continue };
+            let response = self.caller.call(&catalog.member, &NameCurrency(named.to_owned())).await;
+            let Ok(Some(stored)) = response else { continue };
             if stored.sign != named && !stored.is_from_desk {
                 tracing::error!(
                     named,

@@ -1,17 +1,17 @@
 //! What staff and their programs do with a gift card that belongs to no order. Every call can be repeated.
 
 use super::GiftCards;
-use domain::Money;
-use domain::balance::BlockReason;
 use domain::balance::history::CardHistory;
 use domain::balance::{
-    BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, Card, CardOrigin, ConfirmedChange, DrawId, Purpose,
+    BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, BlockReason, Card, CardOrigin, ConfirmedChange, DrawId,
+    Purpose,
 };
 use domain::gift_card::{CardCode, CodeEnding};
 use domain::note::Note;
-use domain::{IdempotencyKey, OperatorName, Problem, ProblemKind};
+use domain::{IdempotencyKey, Money, OperatorName, Problem, ProblemKind};
 use uuid::Uuid;
 use wire::balance::{CardQuery, MAX_BALANCES};
+use wire::calls::ReadBalances;
 
 /// Why a card was not changed, or may not have been.
 #[derive(Clone, Debug, thiserror::Error)]
@@ -62,7 +62,7 @@ pub struct Replacement {
 impl GiftCards {
     /// Returns a card with all its entries, also while a catalog is down.
     pub async fn history(&self, id: BalanceId) -> Result<Option<CardHistory>, Problem> {
-        Ok(self.catalogs.gift_cards(CardQuery::One(id)).await?.pop())
+        Ok(self.catalogs.read(&CardQuery::One(id)).await?.pop())
     }
 
     /// Returns the cards that were issued last, before this time and id.
@@ -72,7 +72,7 @@ impl GiftCards {
         before: Option<(u64, BalanceId)>,
         limit: u32,
     ) -> Result<Vec<CardHistory>, Problem> {
-        Ok(self.catalogs.gift_cards(CardQuery::Latest { ending, before, limit }).await?)
+        Ok(self.catalogs.read(&CardQuery::Latest { ending, before, limit }).await?)
     }
 
     pub(crate) async fn change_card(
@@ -204,7 +204,7 @@ impl GiftCards {
     ) -> Result<(), CounterError> {
         if !(1..=card.counter_payment(draw).taken).contains(&total_cents) {
             // A catalog that has lost data may lack the payment until it has heard from its peers.
-            if !self.catalogs.balances(&[card.id]).await.map_err(Problem::from)?.is_available {
+            if !self.catalogs.read(&ReadBalances(vec![card.id])).await.map_err(Problem::from)?.is_available {
                 let detail = "This payment can't be looked up while a catalog is not responding.";
                 return Err(Problem::definite(ProblemKind::BalancesUnavailable, detail).into());
             }

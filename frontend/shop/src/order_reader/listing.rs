@@ -13,7 +13,9 @@ use domain::order::Order;
 use domain::{ItemId, OrderNumber, Problem};
 use futures::future::{join, join_all};
 use futures::stream::{self, StreamExt as _};
-use order_rules::listing::messages::{ChangesQuery, ListQuery, SealedOrder, SealedPage, SearchQuery, TopSellersQuery};
+use order_rules::listing::messages::{
+    ChangesQuery, CountsQuery, DailySalesQuery, ListQuery, SealedOrder, SealedPage, SearchQuery, TopSellersQuery,
+};
 use order_rules::report::Period;
 use order_rules::search::Search;
 use order_rules::search::words::has_words;
@@ -143,7 +145,7 @@ impl OrderReader {
 
     /// Returns a page of a list. Work lists begin with the oldest order, the others with the latest.
     pub async fn list(&self, filter: &OrderFilter, page: Page) -> Result<OrderPage, Problem> {
-        let reading = self.orders.list(&ListQuery { filter: filter.clone(), page }).await?;
+        let reading = self.orders.read(ListQuery { filter: filter.clone(), page }).await?;
         let page = self.open_page(reading).await;
         let has_more = page.skipped + (page.orders.len() as u64) < page.total;
         let next = page.orders.last().filter(|_| has_more).map(|last| filter.tab.position(&last.order));
@@ -152,7 +154,7 @@ impl OrderReader {
 
     /// Returns the sizes of all lists.
     pub async fn counts(&self) -> Result<Counts, Problem> {
-        let Reading { value, stale } = self.orders.counts().await?;
+        let Reading { value, stale } = self.orders.read(CountsQuery).await?;
         Ok(Counts { by_name: value, stale })
     }
 
@@ -163,7 +165,7 @@ impl OrderReader {
         }
         let search = Search { document: Some(number.to_owned()), except: Some(own.order.number), ..Search::default() };
         let page =
-            self.open_page(self.orders.search(&SearchQuery { search, page: Page::first(MAX_IN_PARCEL) }).await?).await;
+            self.open_page(self.orders.read(SearchQuery { search, page: Page::first(MAX_IN_PARCEL) }).await?).await;
         let has_number = |other: &&ListedOrder| {
             other.order.tracking().is_some_and(|tracking| tracking.number().eq_ignore_ascii_case(number))
         };
@@ -178,7 +180,7 @@ impl OrderReader {
         let is_complete = is_indexed && books.is_some();
         search.books = books.unwrap_or_default();
         search.books.extend(self.browse.by_code(text).await.unwrap_or_default().items());
-        let page = self.open_page(self.orders.search(&SearchQuery { search, page }).await?).await;
+        let page = self.open_page(self.orders.read(SearchQuery { search, page }).await?).await;
         Ok(OrderPage { stale: page.stale || !is_complete, ..page })
     }
 
@@ -189,20 +191,20 @@ impl OrderReader {
         let mut search = self.customers.search_key.search_by_email(email.as_str());
         search.except = Some(order.number);
         let query = SearchQuery { search, page: Page::first(MAX_OTHER_ORDERS) };
-        let page = self.open_page(self.orders.search(&query).await?).await;
+        let page = self.open_page(self.orders.read(query.clone()).await?).await;
         Ok(OrderPage { stale: page.stale || !is_indexed, ..page })
     }
 
     /// Returns at most `limit` orders that have changed after a cursor. No change is skipped, whichever replica answers.
     pub async fn changed_since(&self, cursor: &ChangeCursor, limit: u32) -> Result<Changes, Problem> {
-        let Reading { value, stale } = self.orders.changes(&ChangesQuery { cursor: cursor.clone(), limit }).await?;
+        let Reading { value, stale } = self.orders.read(ChangesQuery { cursor: cursor.clone(), limit }).await?;
         let orders = self.open_orders(value.orders).await;
         Ok(Changes { orders, cursor: value.cursor, has_more: value.has_more, stale })
     }
 
     /// Returns the sales of each day from `first` to `last`, in the shop's time zone.
     pub async fn daily_sales(&self, first: Date, last: Date) -> Result<DailySales, Problem> {
-        let Reading { value, stale } = self.orders.daily_sales(&self.period(first, last)).await?;
+        let Reading { value, stale } = self.orders.read(DailySalesQuery(self.period(first, last))).await?;
         let all_days = (0..MAX_EMPTY_DAYS).map(|days| add_days(first, days)).take_while(|day| *day <= last);
         let empty = all_days.map(|day| DaySales { day, orders: 0, gross_cents: 0 });
         let days: BTreeMap<Date, DaySales> = empty.chain(value).map(|sales| (sales.day, sales)).collect();
@@ -211,7 +213,7 @@ impl OrderReader {
 
     /// Returns at most `limit` books that were sold from `first` to `last`, the most sold first.
     pub async fn top_sellers(&self, first: Date, last: Date, limit: u32) -> Result<Vec<TopSeller>, Problem> {
-        let sold = self.orders.top_sellers(&TopSellersQuery { period: self.period(first, last), limit }).await?;
+        let sold = self.orders.read(TopSellersQuery { period: self.period(first, last), limit }).await?;
         let look_up = async |(item, copies)| {
             let book = self.browse.book(item, &Seen::default()).await.ok().map(|found| found.value);
             TopSeller { item, book, copies }

@@ -102,7 +102,7 @@ impl OrderReader {
     ) -> Result<(), Problem> {
         let mut query = SearchQuery { search, page: Page::first(Page::MAX_SIZE) };
         while query.page.offset() < MAX_ORDERS as u64 {
-            let page = self.open_page(self.orders.search(&query).await?).await;
+            let page = self.open_page(self.orders.read(query.clone()).await?).await;
             found.stale |= page.stale;
             for listed in page
                 .orders

@@ -6,6 +6,8 @@ use domain::calendar::{Date, add_days};
 use domain::{ItemId, Problem};
 use futures::future::try_join_all;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use order_rules::calls::ReadReport;
+use order_rules::listing::messages::DeliveredSalesQuery;
 use order_rules::report::{Period, Report};
 use pricing::{is_distance_sale, is_in_eu};
 use session::Seen;
@@ -18,7 +20,7 @@ const MAX_LOOKUPS: usize = 64;
 impl OrderReader {
     /// Returns the figures of a period.
     pub async fn report(&self, period: &Period) -> Result<Report, Problem> {
-        self.orders.report(period).await
+        self.orders.call(&ReadReport(period.clone())).await
     }
 
     /// Returns the net cents of the sales to consumers in other countries of the EU, for this year and the last.
@@ -26,7 +28,8 @@ impl OrderReader {
         let settings = self.settings.current();
         let Some(home) = settings.country().filter(|home| is_in_eu(*home)) else { return Ok(Vec::new()) };
         let of_year = async |day: Date| {
-            let sales = self.orders.delivered_sales(&self.period(day.first_of_year(), day.last_of_year())).await?.value;
+            let year = self.period(day.first_of_year(), day.last_of_year());
+            let sales = self.orders.read(DeliveredSalesQuery(year)).await?.value;
             let abroad = sales.into_iter().filter(|(country, _)| is_distance_sale(home, *country));
             Ok((day.year(), abroad.map(|(_, cents)| cents).sum()))
         };

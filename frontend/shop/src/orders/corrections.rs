@@ -223,7 +223,7 @@ fn plan_removal(
 /// Once the event is stored, an outage no longer means that nothing has happened.
 fn after_event(error: impl Into<Problem>) -> Problem {
     let problem = error.into();
-    Problem { definite: problem.status < 500, ..problem }
+    Problem { definite: problem.definite && problem.status < 500, ..problem }
 }
 
 /// Whether the invoice of a delivery is addressed to the American place for which it is taxed, and not to a billing address.

@@ -7,6 +7,7 @@ use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::waiting::{AwaitedLine, WaitingAction};
 use domain::{ItemId, OperatorName, Problem};
+use order_rules::calls::UpdateWaitingOrder;
 use order_rules::delays;
 
 impl OrderService {
@@ -74,7 +75,8 @@ impl OrderService {
             .find(is_open_removal)
             .map_or_else(|| "the shop".parse().expect("it is a short line"), |event| event.by.clone());
         for Reduction { item, remaining, .. } in order.reductions().filter(|line| line.is_written_off) {
-            self.orders.update_waiting_order(order.number, WaitingAction::WriteOff { item, remaining }, &by).await?;
+            let action = WaitingAction::WriteOff { item, remaining };
+            self.orders.call(&UpdateWaitingOrder { order: order.number.to_string(), action, by: by.clone() }).await?;
         }
         self.queues.cancel_lines(order.number, &lines, by).await
     }

@@ -5,8 +5,6 @@ pub mod bulk_sale;
 mod copies;
 mod promotions;
 
-pub use tier_clients::catalogs::stocking::NewBook;
-
 use super::on_order::OnOrder;
 use super::queues::Queues;
 use crate::books::browse::Browse;
@@ -22,6 +20,7 @@ use tier_clients::Clients;
 use tier_clients::cache::{BookUpdate, Cache};
 use tier_clients::catalogs::Catalogs;
 use wire::book::{BookEdit, BookEntry, EntryOutcome};
+use wire::calls::{AddBook, ReadHolders, RemoveCover, SetCover};
 use wire::count::ShelfStock;
 
 /// Changes books at the catalogs. The new state goes into the cache, so the next page shows it.
@@ -66,12 +65,12 @@ impl Inventory {
     }
 
     /// Adds a book under an id that no other book has.
-    pub async fn add_book(&self, book: &NewBook) -> Result<ItemState, Problem> {
+    pub async fn add_book(&self, book: &AddBook) -> Result<ItemState, Problem> {
         if let Ok(other) = self.browse.book(book.id, &Seen::default()).await {
             let detail = format!("Item {} is another book: {}.", book.id, other.value.state().title.value);
             return Err(Problem::definite(ProblemKind::IdTaken, detail).at("id"));
         }
-        self.change(self.catalogs.shelve(book)).await
+        self.change(self.catalogs.change_at_home(book.id, false, book)).await
     }
 
     /// Adds a book under a free id, unless the shop has it.
@@ -83,7 +82,7 @@ impl Inventory {
     }
 
     pub async fn edit_book(&self, edit: &BookEdit) -> Result<ItemState, Problem> {
-        self.change(self.catalogs.edit_book(edit)).await
+        self.change(self.catalogs.change_at_home(edit.item, true, edit)).await
     }
 
     /// Sets the price of a book.
@@ -97,12 +96,13 @@ impl Inventory {
             .await
             .unwrap_or(Err(CoverError::NotWhole));
         let picture = picture.map_err(|error| Problem::invalid_value("cover", Message::Cover(error)))?;
-        self.change(self.catalogs.set_cover(item, picture.into(), by)).await
+        let upload = SetCover { id: item, by: by.clone(), picture: picture.into() };
+        self.change(self.catalogs.change_at_home(item, true, &upload)).await
     }
 
     /// Removes the uploaded cover of a book.
     pub async fn remove_cover(&self, item: ItemId, by: &OperatorName) -> Result<ItemState, Problem> {
-        self.change(self.catalogs.take_cover_away(item, by)).await
+        self.change(self.catalogs.change_at_home(item, true, &RemoveCover { id: item, by: by.clone() })).await
     }
 
     /// Returns an own number that no book has. It has no hyphen, which scanners with another keyboard layout get wrong.
@@ -132,7 +132,7 @@ impl Inventory {
 
     /// Returns what each catalog holds of a book, and then the copies that no catalog can sell.
     pub async fn holdings(&self, item: ItemId) -> Vec<Holding> {
-        let mut units = self.catalogs.holders(item).await.ok();
+        let mut units = self.catalogs.read(&ReadHolders { id: item }).await.ok();
         let fleet = self.catalogs.fleet();
         let at_catalog = |member: &Member| Holding {
             holder: member.name.to_string(),

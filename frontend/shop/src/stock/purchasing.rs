@@ -12,6 +12,7 @@ use domain::supply::Supply;
 use domain::{ItemId, ItemState, OperatorName, Problem};
 use order_rules::advance_payment::is_awaited;
 use order_rules::delays;
+use order_rules::listing::messages::DemandQuery;
 use order_rules::waiting::missing_lines;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -76,7 +77,7 @@ impl Purchasing {
 
     /// Returns the copies that customers wait for. One who has to pay at once counts only when they have.
     async fn missing_copies(&self) -> Result<BTreeMap<ItemId, u64>, Problem> {
-        let mut missing = self.reader.orders.demand().await?.value.missing;
+        let mut missing = self.reader.orders.read(DemandQuery).await?.value.missing;
         if !missing.is_empty() && self.reader.settings.current().asks_for_prepayment() {
             let queue = self.reader.queue(None).await?;
             let unpaid =

@@ -18,7 +18,9 @@ use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::waiting::WaitingAction;
 use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem};
+use order_rules::calls::{LapseOrder, TakeStep, UpdateWaitingOrder};
 use order_rules::delays::holds_payment_for_moved_copies;
+use order_rules::listing::messages::DemandQuery;
 use order_rules::split_delivery::previous_part;
 use order_rules::waiting::{assign, is_releasable};
 use serve::clock;
@@ -60,7 +62,7 @@ impl Queues {
         to: Fulfilment,
         by: &OperatorName,
     ) -> Result<Order, Problem> {
-        let order = self.orders.advance_order(number, to, by).await?.order;
+        let order = self.orders.call(&TakeStep::new(number, to, by.clone(), Vec::new())).await?.order;
         Ok(if to == Fulfilment::Cancelled { self.after_cancellation(order).await } else { order })
     }
 
@@ -71,13 +73,13 @@ impl Queues {
         lines: &[Remainder],
         by: OperatorName,
     ) -> Result<Order, Problem> {
-        let order = self.orders.cancel_lines(number, lines, by).await?.order;
+        let order = self.orders.call(&TakeStep::new(number, Fulfilment::Cancelled, by, lines.to_vec())).await?.order;
         Ok(self.after_cancellation(order).await)
     }
 
     /// Cancels an order if it is overdue, and returns it.
     pub(crate) async fn lapse(&self, number: OrderNumber) -> Result<Order, Problem> {
-        let order = self.orders.lapse_order(number).await?;
+        let order = self.orders.call(&LapseOrder::new(number)).await?;
         Ok(self.after_cancellation(order).await)
     }
 }
@@ -138,7 +140,7 @@ impl Queues {
             return;
         }
         within_request_share(async {
-            let demand = self.orders.demand().await?.value;
+            let demand = self.orders.read(DemandQuery).await?.value;
             for item in
                 items.into_iter().filter(|item| demand.missing.contains_key(item) || demand.complete.contains(item))
             {
@@ -221,7 +223,8 @@ impl Queues {
     }
 
     async fn try_action(&self, order: Order, action: WaitingAction) -> Order {
-        self.orders.update_waiting_order(order.number, action, &OperatorName::default()).await.unwrap_or_else(|error| {
+        let update = UpdateWaitingOrder { order: order.number.to_string(), action, by: OperatorName::default() };
+        self.orders.call(&update).await.unwrap_or_else(|error| {
             tracing::warn!(number = %order.number, %error, "a waiting order can't be updated now; will retry");
             order
         })

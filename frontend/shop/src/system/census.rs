@@ -5,7 +5,7 @@
 
 use config::{Member, Roster, Tier};
 use futures::future::join_all;
-use serve::{Caller, Fleet, Seen};
+use peers::{Caller, Fleet, Seen};
 use std::path::PathBuf;
 
 /// Finds the replicas of the shop.
@@ -73,7 +73,7 @@ impl Census {
 mod tests {
     use super::*;
     use config::Secrets;
-    use serve::State;
+    use peers::State;
     use std::assert_matches;
     use std::fs;
 

@@ -9,9 +9,10 @@ pub use machines::MachineText;
 pub use machines::describe as describe_machines;
 
 use config::{Member, ReplicaName};
+use peers::stand_in::stand_in_for;
+use peers::{Fleet, Seen, State};
 use serde_json::{Value, json};
-use serve::stand_in::stand_in_for;
-use serve::{Fleet, Seen, State, clock};
+use serve::clock;
 use std::collections::BTreeSet;
 use std::time::Instant;
 use text::Texts;

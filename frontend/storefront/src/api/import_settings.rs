@@ -1,15 +1,16 @@
 //! The settings that an import of books needs. Only frontends know them.
 
-use actix_web::web::{Data, Json};
+use actix_web::web::Data;
 use domain::Problem;
 use domain::supplier::Supplier;
-use serve::{Insider, Refusal, input};
+use serve::CallResult;
 use settings::{SaveError, Setting, SettingsForm};
 use shop::Shop;
 use text::ENGLISH;
+use wire::calls::{ReadImportSettings, StoreListLayout};
 use wire::import::{ImportSettings, LayoutRequest, SupplierSettings};
 
-pub(super) async fn read(_: Insider, shop: Data<Shop>) -> Result<Json<ImportSettings>, Refusal> {
+pub(super) async fn read(shop: Data<Shop>, _: ReadImportSettings) -> CallResult<ReadImportSettings> {
     // Another frontend may have stored a layout or a supplier a moment ago.
     shop.settings.refresh().await;
     let settings = shop.settings.loaded().await.map_err(Problem::from)?;
@@ -18,27 +19,26 @@ pub(super) async fn read(_: Insider, shop: Data<Shop>) -> Result<Json<ImportSett
         names: supplier.names().cloned().collect(),
         layouts: settings.list_layouts(supplier),
     };
-    Ok(Json(ImportSettings {
+    Ok(ImportSettings {
         tax_rates: taxes.rates.into_iter().map(|(class, tax)| (class, tax.rate)).collect(),
         country: settings.country().map(|country| country.to_string()),
         promotion_rules: settings.promotion_rules(),
         suppliers: settings.suppliers().iter().map(supplier).collect(),
-    }))
+    })
 }
 
 pub(super) async fn store_layout(
-    _: Insider,
     shop: Data<Shop>,
-    request: input::Json<LayoutRequest>,
-) -> Result<Json<()>, Refusal> {
-    let LayoutRequest { supplier, layout } = request.0;
+    StoreListLayout(request): StoreListLayout,
+) -> CallResult<StoreListLayout> {
+    let LayoutRequest { supplier, layout } = request;
     shop.settings.refresh().await;
     let settings = shop.settings.loaded().await.map_err(Problem::from)?;
     let supplier =
         settings.supplier(&supplier).ok_or_else(|| Problem::invalid("supplier", "there is no such supplier"))?;
     let texts = [(Setting::SupplierLayouts, settings.with_list_layout(supplier, layout))].into();
     match shop.settings.save(&SettingsForm { texts, ..SettingsForm::default() }, &shop.currency, ENGLISH).await {
-        Ok(_) => Ok(Json(())),
+        Ok(_) => Ok(()),
         Err(SaveError::Store(error)) => Err(Problem::from(error).into()),
         Err(SaveError::Refused(..)) => {
             Err(Problem::invalid("layout", "the settings can't be saved with this layout").into())

@@ -12,10 +12,10 @@ use serve::params::{MAX_LIMIT, Params, idempotency_key};
 use serve::{ClassicRefusal, Operator};
 use session::Seen;
 use shop::Shop;
-use shop::stock::inventory::NewBook;
 use std::str::FromStr;
 use web::cursor::Cursor;
 use web::visitor;
+use wire::calls::AddBook;
 
 /// Maximum units that one request adds.
 const MAX_UNITS: i64 = 1_000_000;
@@ -81,11 +81,11 @@ pub(super) async fn add(
     Ok(found(StatusCode::CREATED, &state))
 }
 
-fn new_book(params: &Params, title: &str, units: i64, currency: &str) -> Result<NewBook, Problem> {
+fn new_book(params: &Params, title: &str, units: i64, currency: &str) -> Result<AddBook, Problem> {
     let id = given(params, "id")?;
     let price = given(params, "price")?;
     check_price(price, currency).map_err(|reason| Problem::invalid("price", reason.to_string()))?;
-    Ok(NewBook {
+    Ok(AddBook {
         id,
         price,
         topic: params.text_or_number("category")?.ok_or_else(|| missing("category"))?.to_owned(),

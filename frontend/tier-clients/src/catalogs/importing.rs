@@ -4,12 +4,12 @@
 use super::{Catalogs, CatalogsError};
 use bytes::{Bytes, BytesMut};
 use config::Member;
-use domain::{OperatorName, Problem, ProblemKind, timeouts};
-use serde::de::DeserializeOwned;
-use serve::CallError;
+use domain::{Problem, ProblemKind};
+use peers::{Attempts, CallError};
 use uuid::Uuid;
-use wire::import::{BadRow, ImportOptions, PART_BYTES, Status, Tag};
-use wire::paths;
+use wire::call::Call;
+use wire::calls::{BeginImport, CancelImport, ListImports, OpenImport, UploadPart};
+use wire::import::{ImportOptions, PART_BYTES, Status};
 
 /// A file that is being uploaded to a catalog.
 pub struct Sending<'a> {
@@ -28,78 +28,39 @@ impl Catalogs {
     /// # Errors
     /// The catalog's refusal, or 503.
     pub async fn begin_upload(&self, options: &ImportOptions) -> Result<Sending<'_>, Problem> {
+        let mut attempts = Attempts::new(OpenImport::ROUTE.effect);
         let mut answer = Err(Problem::from(CatalogsError("none is ready".into())));
         for to in self.ready_in_turn() {
-            match self.replicas.caller().post(&to, paths::IMPORTS, options, timeouts::REQUEST).await {
+            match self.replicas.caller().call(&to, &OpenImport(options.clone())).await {
                 Ok(id) => return Ok(Sending { catalogs: self, to, id, sent: 0, rest: BytesMut::new() }),
-                Err(CallError::Refused { problem, .. }) if problem.status == 422 => return Err(*problem),
-                Err(error) => answer = Err(to_problem(error)),
+                Err(CallError::Refused { problem, .. }) if problem.status == 422 => {
+                    return Err(attempts.record(*problem));
+                }
+                Err(error) => answer = Err(attempts.record(to_problem(error))),
             }
         }
         answer
     }
 
-    /// Returns the progress of an import.
+    /// Sends a message about an import to the catalog that has its file.
     ///
     /// # Errors
-    /// 404 if there is no such import or no such catalog; 503 if the catalog does not answer.
-    pub async fn import(&self, catalog: &str, id: Uuid) -> Result<Status, Problem> {
-        self.ask_of_import(catalog, &paths::import_status(id)).await
-    }
-
-    /// Returns at most `most` invalid rows of an import, with the reason for each.
-    pub async fn bad_rows(&self, catalog: &str, id: Uuid, most: usize) -> Result<Vec<BadRow>, Problem> {
-        self.ask_of_import(catalog, &format!("{}?limit={most}", paths::import_bad_rows(id))).await
-    }
-
-    /// Checks or imports an uploaded file again, with other options.
-    ///
-    /// # Errors
-    /// As [`Self::import`], or the catalog's refusal.
-    pub async fn import_again(&self, catalog: &str, id: Uuid, options: &ImportOptions) -> Result<(), Problem> {
-        let member = self.named(catalog)?;
-        let path = paths::repeat_import(id);
-        self.replicas.caller().post(member, &path, options, timeouts::REQUEST).await.map_err(to_problem)
-    }
-
-    pub async fn undo_import(&self, catalog: &str, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
-        let member = self.named(catalog)?;
-        self.replicas.caller().post(member, &paths::undo_import(id), by, timeouts::REQUEST).await.map_err(to_problem)
-    }
-
-    pub async fn import_tags(&self, catalog: &str, id: Uuid) -> Result<Vec<Tag>, Problem> {
-        self.ask_of_import(catalog, &paths::import_tags(id)).await
-    }
-
-    /// Claims the missing covers of an import. Returns whether the caller has to start the command that fetches them.
-    pub async fn begin_covers(&self, catalog: &str, id: Uuid) -> Result<bool, Problem> {
-        let member = self.named(catalog)?;
-        self.replicas.caller().post(member, &paths::begin_covers(id), &(), timeouts::REQUEST).await.map_err(to_problem)
-    }
-
-    /// Stops an import, or the fetching of its covers.
-    pub async fn cancel_import(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {
-        let member = self.named(catalog)?;
-        let path = paths::cancel_import(id);
-        self.replicas.caller().post(member, &path, &(), timeouts::REQUEST).await.map_err(to_problem)
+    /// 404 if there is no such import or no such catalog; the catalog's refusal; 503 if it does not answer.
+    pub async fn call_at<C: Call>(&self, catalog: &str, message: &C) -> Result<C::Response, Problem> {
+        let response = self.replicas.caller().call(self.named(catalog)?, message).await;
+        response.map_err(|error| Attempts::new(C::ROUTE.effect).record(to_problem(error)))
     }
 
     /// Returns the imports that the ready catalogs remember, each with the catalog's name, newest first.
     pub async fn imports(&self) -> Vec<(String, Status)> {
         let ready = self.fleet().ready();
         let calls = ready.iter().map(|member| async move {
-            let all: Result<Vec<Status>, _> =
-                self.replicas.caller().get(member, paths::IMPORTS, timeouts::REQUEST).await;
+            let all = self.replicas.caller().call(member, &ListImports).await;
             all.unwrap_or_default().into_iter().map(|status| (member.name.to_string(), status)).collect::<Vec<_>>()
         });
         let mut all: Vec<_> = futures::future::join_all(calls).await.into_iter().flatten().collect();
         all.sort_by_key(|(_, status)| std::cmp::Reverse(status.began_ms));
         all
-    }
-
-    async fn ask_of_import<T: DeserializeOwned>(&self, catalog: &str, path: &str) -> Result<T, Problem> {
-        let member = self.named(catalog)?;
-        self.replicas.caller().get(member, path, timeouts::REQUEST).await.map_err(to_problem)
     }
 
     /// Returns the catalog with this name.
@@ -138,29 +99,28 @@ impl Sending<'_> {
         if !rest.is_empty() {
             self.put(rest).await?;
         }
-        let path = paths::begin_import(self.id);
-        begin_import(async || self.catalogs.replicas.caller().post(&self.to, &path, &(), timeouts::REQUEST).await).await
+        begin_import(async || self.catalogs.replicas.caller().call(&self.to, &BeginImport { id: self.id }).await).await
     }
 
     /// Cancels the upload.
     pub async fn give_up(self) {
         let (catalog, id) = self.place();
-        if let Err(problem) = self.catalogs.cancel_import(catalog, id).await {
+        if let Err(problem) = self.catalogs.call_at(catalog, &CancelImport { id }).await {
             tracing::debug!(catalog, %id, %problem, "a broken upload could not be cancelled; its catalog will end it later");
         }
     }
 
     async fn put(&mut self, part: Bytes) -> Result<(), Problem> {
-        let path = format!("{}?from={}", paths::import_parts(self.id), self.sent);
-        let size = part.len() as u64;
+        let upload = UploadPart { id: self.id, from: self.sent, part };
         let caller = self.catalogs.replicas.caller();
-        let mut put: Result<(), CallError> = caller.put_bytes(&self.to, &path, part.clone(), timeouts::REQUEST).await;
+        let mut attempts = Attempts::new(UploadPart::ROUTE.effect);
+        let mut put = caller.call(&self.to, &upload).await.map_err(|error| attempts.record(error));
         if put.as_ref().is_err_and(CallError::worth_another_replica) {
             // Sending the same bytes at the same offset again is safe.
-            put = caller.put_bytes(&self.to, &path, part, timeouts::REQUEST).await;
+            put = caller.call(&self.to, &upload).await.map_err(|error| attempts.record(error));
         }
         put.map_err(to_problem)?;
-        self.sent += size;
+        self.sent += upload.part.len() as u64;
         Ok(())
     }
 }
@@ -168,19 +128,17 @@ impl Sending<'_> {
 /// Begins the import, and retries once if the answer was lost. Fails only if the import has certainly not begun, because the
 /// operator then uploads the file again.
 async fn begin_import(ask: impl AsyncFn() -> Result<(), CallError>) -> Result<(), Problem> {
-    let (mut may_have_begun, mut answer) = (false, Ok(()));
+    let mut attempts = Attempts::new(BeginImport::ROUTE.effect);
+    let mut answer = Ok(());
     for _ in 0..2 {
-        match ask().await {
+        match ask().await.map_err(|error| attempts.record(to_problem(error))) {
             Ok(()) => return Ok(()),
-            Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::ImportBegun => return Ok(()),
-            Err(CallError::Refused { problem, .. }) if problem.status < 500 => return Err(*problem),
-            Err(error) => {
-                may_have_begun |= !error.definite();
-                answer = Err(to_problem(error));
-            }
+            Err(problem) if problem.kind == ProblemKind::ImportBegun => return Ok(()),
+            Err(problem) if problem.status < 500 => return Err(problem),
+            Err(problem) => answer = if problem.definite { Err(problem) } else { Ok(()) },
         }
     }
-    if may_have_begun { Ok(()) } else { answer }
+    answer
 }
 
 /// Returns the catalog's own refusal, or an error that it does not answer.

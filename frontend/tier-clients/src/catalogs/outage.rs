@@ -1,13 +1,13 @@
 //! Finds out which copies can't be sold now, because a catalog has crashed or is cut off.
 
 use super::Catalogs;
-use domain::{ItemId, timeouts};
+use domain::ItemId;
 use futures::future::join_all;
-use serve::State;
-use serve::stand_in::stand_in_for;
+use peers::State;
+use peers::stand_in::stand_in_for;
 use std::collections::BTreeMap;
+use wire::calls::ReadReachable;
 use wire::item::ReachableStock;
-use wire::paths;
 use wire::readiness::CatalogDetail;
 
 impl Catalogs {
@@ -27,7 +27,7 @@ impl Catalogs {
     pub async fn reachable_stock(&self, items: &[ItemId]) -> Vec<BTreeMap<ItemId, ReachableStock>> {
         let ready = self.fleet().ready();
         let ask = |member| {
-            let call = self.replicas.caller().post(member, paths::READ_REACHABLE, items, timeouts::REQUEST);
+            let call = self.replicas.caller().call(member, &ReadReachable(items.to_vec()));
             self.fleet().while_needed(member, &ready, call)
         };
         join_all(ready.iter().map(ask)).await.into_iter().flatten().collect()

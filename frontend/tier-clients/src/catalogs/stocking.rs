@@ -10,30 +10,29 @@ use config::Member;
 use domain::{
     Cause, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind, shortfall, timeouts,
 };
+use peers::CallError;
 use placement::home;
 use serde::Serialize;
-use serde_json::Value;
-use serve::CallError;
-use serve::stand_in::Target;
+use serde::de::IgnoredAny;
 use std::collections::BTreeMap;
-use std::time::Duration;
-use wire::book::{BookEdit, BookEntry, EntryOutcome};
+use wire::book::{BookEntry, EntryOutcome};
+use wire::call::{Call, Method, Route};
+use wire::calls::{ReadItems, ReadReferences, ReadShelves};
 use wire::count::{BookCount, CountOutcome, CountRequest, ShelfStock};
-use wire::item::{AddedFields, BookAddition, ItemUpdate, StockAdjustment};
-use wire::paths;
+use wire::item::{ItemUpdate, StockAdjustment};
 
-/// Timeout for a new book, which waits for a running import and for all catalogs.
-const ENTRY_TIMEOUT: Duration = Duration::from_secs(30);
+/// `PUT /item/{id}` of the classic API.
+#[derive(Serialize)]
+#[serde(transparent)]
+struct UpdateItem(#[serde(skip)] ItemId, ItemUpdate);
 
-/// A book to add to the shop.
-#[derive(Clone, Debug, Serialize)]
-pub struct NewBook {
-    pub id: ItemId,
-    pub title: String,
-    pub topic: String,
-    pub price: Money,
-    /// Number of units in stock.
-    pub units: u64,
+impl Call for UpdateItem {
+    type Response = IgnoredAny;
+    const ROUTE: Route = Route::change("/item/{id}").method(Method::Put).timeout(timeouts::RELAYED_REQUEST);
+
+    fn address(&self) -> String {
+        format!("/item/{}", self.0)
+    }
 }
 
 fn key_reference(key: &IdempotencyKey) -> String {
@@ -46,17 +45,7 @@ impl Catalogs {
     /// # Errors
     /// 503 if no catalog answers.
     pub async fn is_any_key_used(&self, keys: &[IdempotencyKey]) -> Result<bool, Problem> {
-        let references: Vec<String> = keys.iter().map(key_reference).collect();
-        let mut failure = super::CatalogsError(self.fleet().summary()).into();
-        for member in self.ready_in_turn() {
-            let request =
-                self.replicas.caller().post(&member, paths::READ_REFERENCES, &references, timeouts::RELAYED_REQUEST);
-            match request.await.map(|used: Vec<String>| !used.is_empty()) {
-                Ok(is_used) => return Ok(is_used),
-                Err(error) => failure = to_problem(&member, error),
-            }
-        }
-        Err(failure)
+        Ok(!self.call(&ReadReferences(keys.iter().map(key_reference).collect())).await?.is_empty())
     }
 
     /// Adds units of a book, or removes them, and returns the changed book. Repeating a call with the same key changes nothing.
@@ -72,11 +61,8 @@ impl Catalogs {
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
         let reference = key.map_or_else(|| format!("delta-{}", uuid::Uuid::new_v4()), key_reference);
-        self.adjust(
-            &StockAdjustment { item, delta: units, reference, is_restock: false, by: by.clone() },
-            key.is_none(),
-        )
-        .await
+        let adjustment = StockAdjustment { item, delta: units, reference, is_restock: false, by: by.clone() };
+        self.change_at_home(item, key.is_none(), &adjustment).await
     }
 
     /// Like [`Self::add_units`], for copies that were returned or found.
@@ -88,24 +74,8 @@ impl Catalogs {
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
         let (delta, reference) = (copies.cast_signed(), key_reference(key));
-        self.adjust(&StockAdjustment { item, delta, reference, is_restock: true, by: by.clone() }, false).await
-    }
-
-    async fn adjust(&self, adjustment: &StockAdjustment, is_for_any_catalog: bool) -> Result<ItemState, Problem> {
-        let caller = self.replicas.caller();
-        self.change_at_home(adjustment.item, is_for_any_catalog, async |to| {
-            caller.post(&to.member, &to.path(paths::ADJUST_STOCK), adjustment, timeouts::RELAYED_REQUEST).await
-        })
-        .await
-    }
-
-    /// Records whether a book's copies are only promised, unless that has been recorded before. Returns the book.
-    pub async fn record_promise(&self, item: ItemId, is_promised: bool) -> Result<ItemState, Problem> {
-        let send = async |to: Target| {
-            let body = (item, is_promised);
-            self.replicas.caller().post(&to.member, paths::RECORD_PROMISE, &body, timeouts::RELAYED_REQUEST).await
-        };
-        self.change_at_home(item, false, send).await
+        self.change_at_home(item, false, &StockAdjustment { item, delta, reference, is_restock: true, by: by.clone() })
+            .await
     }
 
     /// Sets the price of a book and returns the changed book.
@@ -113,24 +83,8 @@ impl Catalogs {
     /// # Errors
     /// The catalog's refusal, or 503.
     pub async fn set_price(&self, item: ItemId, price: Money, by: &OperatorName) -> Result<ItemState, Problem> {
-        let path = paths::item(item);
         let change = ItemUpdate { cost: Some(price), by: by.clone(), ..ItemUpdate::default() };
-        let caller = self.replicas.caller();
-        let put = async |to: Target| {
-            caller.put::<_, Value>(&to.member, &path, &change, timeouts::RELAYED_REQUEST).await.map(|_| ())
-        };
-        self.change_at_home(item, true, put).await
-    }
-
-    /// Changes details of a book and returns the changed book.
-    ///
-    /// # Errors
-    /// The catalog's refusal, or 503.
-    pub async fn edit_book(&self, edit: &BookEdit) -> Result<ItemState, Problem> {
-        let send = async |to: Target| {
-            self.replicas.caller().post(&to.member, paths::EDIT_BOOK, edit, timeouts::RELAYED_REQUEST).await
-        };
-        self.change_at_home(edit.item, true, send).await
+        self.change_at_home(item, true, &UpdateItem(item, change)).await
     }
 
     /// Has a catalog add a book under a free id.
@@ -141,8 +95,7 @@ impl Catalogs {
         let enter = || async {
             let member =
                 self.ready_in_turn().into_iter().next().ok_or_else(|| super::CatalogsError(self.fleet().summary()))?;
-            let outcome = self.replicas.caller().post(&member, paths::ENTER_BOOK, entry, ENTRY_TIMEOUT).await;
-            outcome.map_err(|error| to_problem(&member, error))
+            self.replicas.caller().call(&member, entry).await.map_err(|error| to_problem(&member, error))
         };
         self.router.retry(enter).await
     }
@@ -161,47 +114,43 @@ impl Catalogs {
         cause: Cause,
     ) -> Result<(CountOutcome, ItemState), Problem> {
         let request = CountRequest { key, books: BTreeMap::from([(item, count)]), force, cause };
-        let caller = self.replicas.caller();
-        let send = async |to: Target| {
-            caller.post(&to.member, &to.path(paths::COUNT_SHELF), &request, timeouts::RELAYED_REQUEST).await
-        };
-        let (member, mut outcomes): (_, BTreeMap<ItemId, CountOutcome>) = self.ask_home(item, force, send).await?;
+        let (member, mut outcomes) = self.ask_home(item, force, &request).await?;
         let outcome = outcomes.remove(&item).ok_or_else(|| shortfall::no_such_item(item))?;
         Ok((outcome, self.read_from(&member, item).await?))
     }
 
     /// Returns the copies of a book that should stand on the shelf; `None` if no catalog knows them.
     pub async fn shelf_stock(&self, item: ItemId) -> Option<ShelfStock> {
-        let caller = self.replicas.caller();
         let member = self.ranked(item).into_iter().find(|member| !self.fleet().is_down(&member.name))?;
-        let read =
-            async |to: Target| caller.post(&to.member, paths::READ_SHELVES, &[item], timeouts::RELAYED_REQUEST).await;
-        let (_, mut shelves): (_, BTreeMap<ItemId, ShelfStock>) = self.router().call(&member, read).await.ok()?;
+        let (_, mut shelves) = self.router().call(&member, &ReadShelves(vec![item])).await.ok()?;
         shelves.remove(&item)
     }
 
-    /// Makes a change at the book's home. With `elsewhere`, another catalog may make it if the home can't be reached or its
-    /// disk is full.
-    pub(super) async fn change_at_home<F: Future<Output = Result<(), CallError>>>(
+    /// Makes a change at the book's home, and returns the changed book. With `elsewhere`, another catalog may make it if the home
+    /// can't be reached or its disk is full.
+    ///
+    /// # Errors
+    /// The catalog's refusal, or 503.
+    pub async fn change_at_home<C: Call>(
         &self,
         item: ItemId,
         elsewhere: bool,
-        change: impl Fn(Target) -> F,
+        change: &C,
     ) -> Result<ItemState, Problem> {
-        let (member, ()) = self.ask_home(item, elsewhere, change).await?;
+        let (member, _) = self.ask_home(item, elsewhere, change).await?;
         self.read_from(&member, item).await
     }
 
     /// Sends a change as [`Self::change_at_home`] does, and returns the catalog that made it, with its response.
-    async fn ask_home<T, F: Future<Output = Result<T, CallError>>>(
+    async fn ask_home<C: Call>(
         &self,
         item: ItemId,
         elsewhere: bool,
-        change: impl Fn(Target) -> F,
-    ) -> Result<(Member, T), Problem> {
+        change: &C,
+    ) -> Result<(Member, C::Response), Problem> {
         let mut answer = Err(Problem::definite(ProblemKind::CatalogUnavailable, "This shop has no catalogs."));
         for member in self.ranked(item) {
-            let error = match self.router().call(&member, &change).await {
+            let error = match self.router().call(&member, change).await {
                 Ok(answer) => return Ok(answer),
                 Err(error) => error,
             };
@@ -214,29 +163,9 @@ impl Catalogs {
         answer
     }
 
-    /// Adds a new book and returns it. Only its home may do this; otherwise its units could be added twice.
-    ///
-    /// # Errors
-    /// The catalog's refusal, or 503.
-    pub async fn shelve(&self, book: &NewBook) -> Result<ItemState, Problem> {
-        let NewBook { id, title, topic, price, units } = book;
-        let books = [BookAddition { id: *id, fields: AddedFields { title, topic, cost: *price }, units: *units }];
-        let caller = self.replicas.caller();
-        self.change_at_home(*id, false, async |to| {
-            caller
-                .post::<_, Value>(&to.member, &to.path(paths::IMPORT_BOOKS), &books, timeouts::RELAYED_REQUEST)
-                .await
-                .map(drop)
-        })
-        .await
-    }
-
     /// Returns the book from the catalog that has just changed it, because others may not know the change yet.
     async fn read_from(&self, member: &Member, item: ItemId) -> Result<ItemState, Problem> {
-        let caller = self.replicas.caller();
-        let read =
-            async |to: Target| caller.post(&to.member, paths::READ_ITEMS, &[item], timeouts::RELAYED_REQUEST).await;
-        let read: Result<(_, Vec<Option<ItemState>>), _> = self.router().call(member, read).await;
+        let read = self.router().with_timeout(timeouts::RELAYED_REQUEST).call(member, &ReadItems(vec![item])).await;
         let unseen = |reason: String| {
             let message = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";
             Problem::uncertain(ProblemKind::SavedButUnreadable, message).because(reason)

@@ -1,13 +1,10 @@
 //! Downloads the lists of suppliers. Catalogs name theirs in each answer to a probe.
 
 use super::Catalogs;
-use serve::fleet::State;
-use std::time::Duration;
-use wire::paths;
+use peers::fleet::State;
+use wire::calls::ReadSupplierList;
 use wire::readiness::CatalogDetail;
 use wire::supplier_list::SupplierList;
-
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 impl Catalogs {
     /// Returns the newest list that a ready catalog has of a supplier, if its version is within `times_ms`.
@@ -18,10 +15,9 @@ impl Catalogs {
         let lists = ready
             .filter_map(|seen| Some((*CatalogDetail::from_json(&seen.detail).supplier_lists.get(&key)?, &seen.member)));
         let (_, catalog) = lists.filter(|(at_ms, _)| times_ms.contains(at_ms)).max_by_key(|(at_ms, _)| *at_ms)?;
-        let response =
-            self.replicas.caller().get_bytes(catalog, &paths::supplier_list(supplier), REQUEST_TIMEOUT).await;
-        SupplierList::from_bytes(
-            response.inspect_err(|error| tracing::warn!(%error, supplier, "can't read a supplier's list")).ok()?,
-        )
+        let response = self.replicas.caller().call(catalog, &ReadSupplierList { key }).await;
+        let list =
+            response.inspect_err(|error| tracing::warn!(%error, supplier, "can't read a supplier's list")).ok()?;
+        SupplierList::from_bytes(list.0)
     }
 }

@@ -1,12 +1,13 @@
 //! Reads and changes the layout of the cart tier, like `cart layout`.
 
 use super::Objects;
-use domain::{Problem, ProblemKind, timeouts};
+use domain::{Problem, ProblemKind};
 use futures::future::join_all;
+use peers::CallError;
 use placement::{Moves, movement};
-use serve::CallError;
 use std::time::Duration;
-use wire::cart::{COPIES, Layout, LayoutChangeError, LayoutDiff, LayoutReport, Layouts};
+use wire::calls::{ChangeLayout, ReadLayout};
+use wire::cart::{COPIES, Layout, LayoutChangeError, LayoutDiff, Layouts};
 
 /// Timeout of a replica for reporting its layouts.
 const READ_TIMEOUT: Duration = Duration::from_secs(1);
@@ -28,8 +29,8 @@ impl Objects {
     async fn latest(&self) -> Result<(Layouts, config::Member), Problem> {
         let fleet = self.fleet();
         let members = fleet.members();
-        let caller = self.replicas.caller();
-        let calls = members.iter().map(|member| caller.get::<LayoutReport>(member, "/layout", READ_TIMEOUT));
+        let caller = self.replicas.caller().with_timeout(READ_TIMEOUT);
+        let calls = members.iter().map(|member| caller.call(member, &ReadLayout));
         let responses = members.iter().zip(join_all(calls).await);
         let reported = responses.filter_map(|(member, stands)| Some((stands.ok()?.layouts, member.clone())));
         let none = || {
@@ -58,9 +59,7 @@ impl Objects {
     pub async fn lay_out(&self, difference: &LayoutDiff<'_>) -> Result<Layouts, Problem> {
         let (now, at) = self.latest().await?;
         let request = now.differing(difference).map_err(|error| Problem::invalid("layout", error.to_string()))?;
-        let stands: Result<LayoutReport, _> =
-            self.replicas.caller().put(&at, "/layout", &request, timeouts::REQUEST).await;
-        match stands {
+        match self.replicas.caller().call(&at, &ChangeLayout(request)).await {
             Ok(stands) => Ok(stands.layouts),
             Err(CallError::Refused { problem, .. }) => Err(*problem),
             Err(error) => {

@@ -4,10 +4,9 @@
 //! its quorum is included. A replica that was down may list outdated keys; read the object to be sure.
 
 use super::{Objects, ObjectsError};
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use std::collections::BTreeSet;
+use wire::calls::{ListKeysOfCategory, ListKeysOfKind};
 use wire::cart::{Key, MAX_LISTED};
-use wire::paths;
 
 /// The objects to list.
 #[derive(Clone, Copy, Debug)]
@@ -47,13 +46,14 @@ impl Objects {
         if self.replicas.is_empty() {
             return Err(ObjectsError::None);
         }
-        let encoded = |text| utf8_percent_encode(text, NON_ALPHANUMERIC);
-        let address = match what {
-            Listing::Kind(kind) => paths::keys_of_kind(encoded(kind)),
-            Listing::Category(category) => paths::keys_of_category(encoded(category)),
+        let after = after.map_or_default(|key| key.as_str().to_owned());
+        let parts = match what {
+            Listing::Kind(kind) => self.replicas.listed(&ListKeysOfKind { kind: kind.to_owned(), after }).await,
+            Listing::Category(name) => {
+                self.replicas.listed(&ListKeysOfCategory { category: name.to_owned(), after }).await
+            }
         };
-        let after = after.map_or_default(|key| format!("?after={}", encoded(key.as_str())));
-        let parts = self.replicas.listed(&format!("{address}{after}")).await.ok_or(ObjectsError::Unreachable)?;
+        let parts = parts.ok_or(ObjectsError::Unreachable)?;
         Ok(Page::from_parts(parts, usize::try_from(MAX_LISTED).unwrap_or(usize::MAX)))
     }
 }

@@ -10,14 +10,15 @@ use crdt::Object;
 use domain::{Problem, ProblemKind, timeouts};
 use futures::future::join_all;
 use parking_lot::RwLock;
+use peers::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use quorum::Copies;
 use serve::recent::PerSecond;
-use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
+use wire::call::Call;
+use wire::calls::{MergeObjects, ReadObjects};
 use wire::cart::{Epoch, Key, KeyPage, Layout, Layouts, Merge, Merged, Places, ReadReply, ReadRequest};
-use wire::paths;
 
 pub struct Replicas {
     /// Whether all replicas share their data.
@@ -135,8 +136,8 @@ impl Connected {
         // One call at a time makes batches larger. A call costs more than the objects in it.
         let limits = BatchLimits { in_flight: 1, ..BatchLimits::default() };
         let queues = |to: &Member| Queues {
-            reads: BatchQueue::new(caller.clone(), to.clone(), paths::READ_OBJECTS, limits),
-            merges: BatchQueue::new(caller.clone(), to.clone(), paths::MERGE_OBJECTS, limits),
+            reads: BatchQueue::new(caller.clone(), to.clone(), ReadObjects, limits),
+            merges: BatchQueue::new(caller.clone(), to.clone(), MergeObjects, limits),
             answers: PerSecond::default(),
             repairs: Counter::new(metrics::counter!("frontend_read_repairs_total", "to" => to.name.to_string())),
         };
@@ -319,15 +320,15 @@ impl Replicas {
         }
     }
 
-    /// Returns the keys that each available replica lists at this path.
+    /// Returns the keys that each available replica lists.
     ///
     /// Returns `None` if too few replicas answer to have seen every write that met its quorum.
-    pub(super) async fn listed(&self, path: &str) -> Option<Vec<Vec<Key>>> {
+    pub(super) async fn listed(&self, query: &impl Call<Response = KeyPage>) -> Option<Vec<Vec<Key>>> {
         let Connected { caller, fleet, .. } = &*self.connected();
         let calls = fleet.members().iter().map(async |member| {
-            let call = caller.get::<KeyPage>(member, path, timeouts::REQUEST);
+            let call = caller.call(member, query);
             let give_up = fleet.until_dispensable(&member.name, None, || self.can_do_without(&member.name));
-            let answer = serve::fleet::abandon_when(member, give_up, call).await;
+            let answer = peers::fleet::abandon_when(member, give_up, call).await;
             answer
                 .inspect_err(|error| {
                     log_failed_call(fleet, &member.name, error, "a cart replica did not list its keys");

@@ -4,12 +4,13 @@ use super::replicas::{Fanout, KeyReplicas, ReplicaError, Replicas};
 use super::{Copy, ObjectsError};
 use config::ReplicaName;
 use futures::stream::{FuturesUnordered, StreamExt as _};
+use peers::{Attempts, CallError};
 use quorum::{Found, Read, ReadStep, Write, WriteStep, Written};
-use serve::CallError;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::oneshot;
+use wire::call::Effect;
 use wire::cart::{Key, Merge};
 
 /// Maximum attempts of a read or write, each under newer layouts. One change of layout takes three steps.
@@ -171,9 +172,10 @@ pub(super) async fn write_and_hint(
     sender: oneshot::Sender<Result<Written, ObjectsError>>,
 ) {
     let mut sender = Some(sender);
+    let mut attempts = Attempts::new(Effect::Change);
     for _ in 0..MAX_ATTEMPTS {
         // Storing the same state repeatedly has no further effect.
-        if write_once(&replicas, &merge, fanout, &mut sender).await.is_ok() {
+        if write_once(&replicas, &merge, fanout, &mut attempts, &mut sender).await.is_ok() {
             return;
         }
     }
@@ -183,6 +185,7 @@ async fn write_once(
     replicas: &Replicas,
     merge: &Merge,
     fanout: Fanout,
+    attempts: &mut Attempts<ObjectsError>,
     sender: &mut Option<oneshot::Sender<Result<Written, ObjectsError>>>,
 ) -> Result<(), Behind> {
     let place = &replicas.place(&merge.key, fanout);
@@ -204,15 +207,20 @@ async fn write_once(
                 WriteStep::Send { to, keeps_for } => under_way.push(send((to, keeps_for))),
                 WriteStep::Hint { at, missing } => hints.push((at, missing)),
                 WriteStep::Tell(written) => {
-                    let written =
-                        written.map_err(|error| if error.definite { refusal } else { ObjectsError::Uncertain });
+                    let written = written.map_err(|error| {
+                        attempts.record(if error.definite { refusal } else { ObjectsError::Uncertain })
+                    });
                     let _ = sender.take().map(|sender| sender.send(written));
                 }
             }
         }
         steps = match next_result(&mut under_way, place, sender.is_some() && !held.is_empty()).await {
             Some((Ok(()), replica)) => write.stored(&replica),
-            Some((Err(ReplicaError::Behind), _)) if sender.is_some() => return Err(Behind),
+            Some((Err(ReplicaError::Behind), _)) if sender.is_some() => {
+                // The other replicas may store the state under the old layout, whatever becomes of the next attempt.
+                attempts.record(ObjectsError::Uncertain);
+                return Err(Behind);
+            }
             Some((Err(error), replica)) => {
                 log_failure(replicas, &replica, &error, "write");
                 if matches!(&error, ReplicaError::Call(CallError::Refused { problem, .. }) if problem.status == 507) {

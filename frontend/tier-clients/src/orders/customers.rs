@@ -3,10 +3,10 @@
 use super::{OrderLookupError, Orders};
 use config::Member;
 use domain::customer::{CustomerId, SealedCustomer};
-use domain::timeouts;
 use futures::future::join_all;
-use serve::CallError;
-use wire::paths;
+use order_rules::calls::{ReadCustomer, StoreCustomers};
+use peers::CallError;
+use wire::call::Blob;
 
 impl Orders {
     /// Stores the data at all order replicas that answer.
@@ -22,14 +22,8 @@ impl Orders {
     }
 
     async fn store_customer(&self, member: &Member, customer: &SealedCustomer) -> bool {
-        let stored: Result<Vec<()>, _> = self
-            .fleet()
-            .while_needed(
-                member,
-                self.fleet().members(),
-                self.replicas.caller().post(member, paths::CUSTOMERS, &[customer], timeouts::REQUEST),
-            )
-            .await;
+        let call = self.replicas.caller().call(member, &StoreCustomers(vec![customer.clone()]));
+        let stored = self.fleet().while_needed(member, self.fleet().members(), call).await;
         if let Err(error) = &stored {
             tracing::warn!(peer = %member.name, %error, "an order replica did not store a customer's data");
         }
@@ -41,15 +35,15 @@ impl Orders {
     /// # Errors
     /// [`OrderLookupError::Unreachable`] if a replica that may have them does not answer.
     pub async fn customer(&self, id: CustomerId) -> Result<Option<Vec<u8>>, OrderLookupError> {
-        let (path, mut without) = (paths::customer(id), 0);
+        let mut without = 0;
         let ready = self.ranked();
         // The only copy may be on a replica that has returned since the last probe.
         let others = self.others(&ready);
         let members = [ready, others].concat();
         for (place, member) in members.iter().enumerate() {
-            let call = self.replicas.caller().get_bytes(member, &path, timeouts::REQUEST);
+            let call = self.replicas.caller().call(member, &ReadCustomer { id });
             match self.fleet().while_needed(member, &members[place + 1..], call).await {
-                Ok(sealed) => return Ok(Some(sealed)),
+                Ok(Blob(sealed)) => return Ok(Some(sealed)),
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => without += 1,
                 Err(error) => tracing::debug!(peer = %member.name, %error, "a customer's data can't be read"),
             }

@@ -8,12 +8,10 @@ use crate::failure_log::log_failed_call;
 use config::Member;
 use domain::OrderId;
 use domain::order::{ListPosition, Order, OrdersOf, Receipt};
-use domain::timeouts;
 use futures::future::join_all;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
+use order_rules::calls::{ListOwnOrders, ReadOrders};
 use std::collections::BTreeMap;
-use wire::paths;
+use wire::call::Call;
 
 /// Orders that are requested by id at once.
 const IDS_PER_REQUEST: usize = 250;
@@ -36,7 +34,7 @@ impl Orders {
     pub async fn of_buyer(&self, query: &OrdersOf) -> Result<OrdersPart, OrderLookupError> {
         // One order more than requested shows whether there is a next part.
         let one_more = OrdersOf { limit: query.limit.saturating_add(1), ..query.clone() };
-        let (pages, stale) = self.ask_all(paths::ORDERS_OF_BUYER, &one_more).await?;
+        let (pages, stale) = self.ask_all(&ListOwnOrders(one_more)).await?;
         let (receipts, next) = merged(pages, query.limit as usize);
         Ok(OrdersPart { receipts, next, stale })
     }
@@ -48,26 +46,22 @@ impl Orders {
     pub async fn by_ids(&self, ids: &[OrderId]) -> Result<BTreeMap<OrderId, Order>, OrderLookupError> {
         let mut orders = BTreeMap::new();
         for ids in ids.chunks(IDS_PER_REQUEST) {
-            let (pages, _) = self.ask_all(paths::ORDERS_BY_ID, &ids).await?;
+            let (pages, _) = self.ask_all(&ReadOrders(ids.to_vec())).await?;
             orders.extend(merged(pages, ids.len()).0.into_iter().map(|receipt| (receipt.order.id, receipt.order)));
         }
         Ok(orders)
     }
 
     /// Returns the page of each replica that answers, and whether one does not.
-    async fn ask_all<Q: Serialize, T: DeserializeOwned>(
-        &self,
-        path: &str,
-        query: &Q,
-    ) -> Result<(Vec<T>, bool), OrderLookupError> {
+    async fn ask_all<C: Call>(&self, query: &C) -> Result<(Vec<C::Response>, bool), OrderLookupError> {
         let mut ready = self.fleet().ready();
         if ready.is_empty() && self.fleet().until_any_ready(READY_TIMEOUT).await {
             ready = self.fleet().ready();
         }
-        let mut pages = self.pages(&ready, path, query).await;
+        let mut pages = self.pages(&ready, query).await;
         if pages.len() < ready.len() {
             // The states of the other replicas may be outdated too.
-            pages.extend(self.pages(&self.others(&ready), path, query).await);
+            pages.extend(self.pages(&self.others(&ready), query).await);
         }
         if pages.is_empty() {
             return Err(OrderLookupError::Unreachable);
@@ -77,14 +71,14 @@ impl Orders {
     }
 
     /// Returns the page of each of these replicas that answers.
-    async fn pages<Q: Serialize, T: DeserializeOwned>(&self, members: &[Member], path: &str, query: &Q) -> Vec<T> {
-        let pages = join_all(members.iter().map(|member| self.page(member, path, query))).await;
+    async fn pages<C: Call>(&self, members: &[Member], query: &C) -> Vec<C::Response> {
+        let pages = join_all(members.iter().map(|member| self.page(member, query))).await;
         pages.into_iter().flatten().collect()
     }
 
     /// Returns the page of one replica; `None` if it does not answer.
-    async fn page<Q: Serialize, T: DeserializeOwned>(&self, member: &Member, path: &str, query: &Q) -> Option<T> {
-        let call = self.replicas.caller().post(member, path, query, timeouts::REQUEST);
+    async fn page<C: Call>(&self, member: &Member, query: &C) -> Option<C::Response> {
+        let call = self.replicas.caller().call(member, query);
         match self.fleet().while_needed(member, self.fleet().members(), call).await {
             Ok(page) => {
                 self.replicas.answered(&member.name);

@@ -10,16 +10,14 @@ use super::Orders;
 use config::Member;
 use domain::OrderId;
 use domain::order::Order;
-use domain::timeouts;
 use futures::future::join_all;
+use order_rules::calls::{ChangeMailLeases, LeaseMails, LeaseTasks, ReadTaskOrders};
 use order_rules::ledger::join;
 use order_rules::tasks::leases::{Claim, LeaseRequest, TaskOrder};
 use order_rules::tasks::{Task, is_open, last_activity_ms};
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 use serve::clock;
 use std::collections::BTreeMap;
-use wire::paths;
+use wire::call::Call;
 
 /// Age of a task from which other replicas than the first may lease it, in milliseconds.
 const HEAD_START_MS: u64 = 10_000;
@@ -27,7 +25,7 @@ const HEAD_START_MS: u64 = 10_000;
 impl Orders {
     /// Leases due tasks other than mails to this frontend.
     pub async fn lease_tasks(&self) -> Vec<(Order, Task)> {
-        let leased = self.lease(paths::LEASE_TASKS).await;
+        let leased = self.lease(&LeaseTasks).await;
         let orders = self.latest_states(leased.iter().map(|(order, _)| order).collect()).await;
         let with_latest = |(order, task): (Order, Task)| Some((orders.get(&order.id)?.order.clone(), task));
         leased.into_iter().filter_map(with_latest).filter(|(order, task)| is_open(order, *task)).collect()
@@ -35,7 +33,7 @@ impl Orders {
 
     /// Leases due mails to this frontend. Each has to be claimed before it is sent.
     pub async fn lease_mails(&self) -> Vec<(Order, Task)> {
-        self.lease(paths::LEASE_MAILS).await
+        self.lease(&LeaseMails).await
     }
 
     /// Claims mails, and returns each with the latest state of its order. Leaves out those that are done, deferred, or claimed by
@@ -62,25 +60,20 @@ impl Orders {
 
     /// Returns whether a replica grants each request; nothing if it does not answer.
     async fn grants(&self, member: &Member, requests: &[LeaseRequest]) -> Vec<bool> {
-        self.ask_or_skip(member, paths::CHANGE_MAIL_LEASES, requests).await
+        self.ask_or_skip(member, &ChangeMailLeases(requests.to_vec())).await
     }
 
     /// Returns a replica's list; an empty one if it does not answer.
-    async fn ask_or_skip<T: DeserializeOwned>(
-        &self,
-        member: &Member,
-        path: &str,
-        body: &(impl Serialize + ?Sized),
-    ) -> Vec<T> {
-        let call = self.replicas.caller().post(member, path, body, timeouts::REQUEST);
+    async fn ask_or_skip<T>(&self, member: &Member, message: &impl Call<Response = Vec<T>>) -> Vec<T> {
+        let call = self.replicas.caller().call(member, message);
         self.fleet().while_needed(member, self.fleet().members(), call).await.unwrap_or_default()
     }
 
     /// Returns the tasks of older orders first. Replicas that do not answer are left out.
-    async fn lease(&self, path: &str) -> Vec<(Order, Task)> {
+    async fn lease(&self, request: &impl Call<Response = Vec<(Order, Task)>>) -> Vec<(Order, Task)> {
         let mut leased = BTreeMap::new();
         for (rank, member) in self.ranked().iter().enumerate() {
-            let due: Vec<(Order, Task)> = self.ask_or_skip(member, path, &()).await;
+            let due = self.ask_or_skip(member, request).await;
             let taken = due
                 .into_iter()
                 .filter(|(order, _)| rank == 0 || clock::now_ms().abs_diff(last_activity_ms(order)) > HEAD_START_MS);
@@ -95,13 +88,12 @@ impl Orders {
     async fn latest_states(&self, orders: Vec<&Order>) -> BTreeMap<OrderId, TaskOrder> {
         let mut merged: BTreeMap<_, _> =
             orders.into_iter().map(|order| (order.id, TaskOrder { order: order.clone(), customer: None })).collect();
-        let ids: Vec<OrderId> = merged.keys().copied().collect();
-        if ids.is_empty() {
+        let query = ReadTaskOrders(merged.keys().copied().collect());
+        if merged.is_empty() {
             return merged;
         }
         for member in self.ranked() {
-            let states: Vec<TaskOrder> = self.ask_or_skip(&member, paths::TASK_ORDERS, &ids).await;
-            for mut state in states {
+            for mut state in self.ask_or_skip(&member, &query).await {
                 if let Some(other) = merged.remove(&state.order.id) {
                     state = TaskOrder {
                         order: join(other.order, state.order),

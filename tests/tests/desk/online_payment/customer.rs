@@ -8,7 +8,7 @@ use stripe_double::{Fault, KEY, Operation, Times};
 use tests::online::{Money, PayingShop};
 use tests::service::{TASK_TIMEOUT, until_status};
 use tests::trade::{EMAIL, PlacedOrder};
-use tests::{Answer, Customer, assert_has, assert_lacks, assert_lacks_wording, hidden, new_gift_list, wait_until};
+use tests::{Answer, Customer, assert_has, assert_lacks, assert_lacks_wording, new_gift_list, wait_until};
 
 const STOCK: &str =
     "id,title,topic,price,units\n1,Emma,novels,10.70,20\n2,Kim,novels,10.70,1\n3,Ulysses,novels,10.70,3\n";

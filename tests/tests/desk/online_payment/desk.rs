@@ -312,13 +312,15 @@ async fn real_money_in_a_former_account_is_listed_until_staff_have_looked() {
     // The double has no live sessions, so the order gets the events of one.
     shop.stripe.inject(Fault::RateLimit, None, Times::UntilCleared);
     let order = shop.order(&[(1, 1)]).await;
-    let path = wire::paths::order_event(domain::OrderNumber(order.json["number"].as_u64().expect("a number")));
+    let number = order.json["number"].to_string();
     for event in [
         json!({"opened": {"session": "cs_live_1", "url": null, "is_test": false}}),
         json!({"ended": ["cs_live_1", "other-account"]}),
     ] {
-        let request = service.shop.operator().as_replica(Method::POST, "orderA", &path);
-        Answer::to(request.json(&json!({"record": [{"online": event}, ""]}))).await.has_status(200);
+        let request = service.shop.operator().as_replica(Method::POST, "orderA", "/internal/orders/event");
+        Answer::to(request.json(&json!({"order": number, "event": {"record": [{"online": event}, ""]}})))
+            .await
+            .has_status(200);
     }
     service
         .desk

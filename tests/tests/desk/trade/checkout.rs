@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tests::service::{Service, until_status};
 use tests::trade::{EMAIL, PlacedOrder};
-use tests::{Answer, Customer, assert_has, assert_lacks, hidden, plain_text};
+use tests::{Answer, Customer, assert_has, assert_lacks, plain_text};
 
 const ANN: [(&str, &str); 2] = [("name", "Ann Lee"), ("email", EMAIL)];
 const TO_VIENNA: [(&str, &str); 5] =

@@ -119,7 +119,7 @@ async fn place_again(service: &Service, order: &PlacedOrder, lapse_ms: u128) -> 
     let id = uuid::Uuid::new_v4();
     let basket = json!([{"item": 1, "quantity": 1}]);
     let purchase = json!({"order": id, "buyer": "", "basket": basket, "request_id": "r", "terms": terms});
-    Answer::to(operator.as_replica(Method::POST, "orderA", wire::paths::BUY_PATIENTLY).json(&purchase))
+    Answer::to(operator.as_replica(Method::POST, "orderA", "/internal/orders/alone").json(&purchase))
         .await
         .has_status(200);
     PlacedOrder::from_link(service, &format!("/orders/{id}")).await

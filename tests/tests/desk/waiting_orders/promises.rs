@@ -11,7 +11,7 @@ use tests::special_orders::{
     BADGER, BY_POST, COMMA, LEDGER, ORDERABLE_STOCK, SUPPLIERS, cancels, in_days, number_in, orders_for, receives,
 };
 use tests::trade::{EMAIL, PlacedOrder};
-use tests::{Answer, ApiClient, Customer, assert_lacks_wording, hidden, plain_text};
+use tests::{Answer, ApiClient, Customer, assert_lacks_wording, plain_text};
 
 /// A guest at the checkout, who pays a delivery in advance.
 struct Guest(Customer);

@@ -8,7 +8,6 @@ use std::path::Path;
 use tests::service::{Service, TASK_TIMEOUT, files_with};
 use tests::trade::{PlacedOrder, address};
 use tests::{Cluster, wait_until};
-use wire::paths;
 
 const STALE: &str = "the latest orders may be missing";
 
@@ -105,7 +104,8 @@ async fn an_order_is_found_at_every_replica_until_its_customer_is_erased() {
 async fn changes(shop: &Cluster, replica: &str, cursor: &mut Value) -> Vec<(u64, usize)> {
     let body = json!({"query": {"cursor": cursor, "limit": 9}});
     let answer =
-        tests::Answer::to(shop.operator().as_replica(Method::POST, replica, paths::CHANGED_ORDERS).json(&body)).await;
+        tests::Answer::to(shop.operator().as_replica(Method::POST, replica, "/internal/listing/changes").json(&body))
+            .await;
     let value = &answer.has_status(200).json()["value"];
     *cursor = value["cursor"].clone();
     let state = |one: &Value| {

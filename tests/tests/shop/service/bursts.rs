@@ -1,6 +1,5 @@
 //! Many guests who buy their carts at once: what their purchases share, and what each still gets.
 
-use domain::customer::CustomerId;
 use futures::future::join_all;
 use reqwest::Method;
 use serde_json::json;
@@ -8,7 +7,6 @@ use std::collections::BTreeSet;
 use tests::service::{Service, TASK_TIMEOUT, ada, until_status};
 use tests::{Answer, Cluster, wait_until};
 use uuid::Uuid;
-use wire::paths;
 
 /// More than one lease of mails offers.
 const GUESTS: usize = 80;
@@ -66,9 +64,9 @@ async fn both_order_replicas_have_a_customer_before_the_catalog_decides() {
         let basket = json!([{"item": 4_000_000, "quantity": 1}]);
         let customer = json!({"id": id, "sealed": "c2VhbGVk"});
         let purchase = json!({"order": id, "buyer": "", "basket": basket, "request_id": "r", "customer": customer});
-        Answer::to(shop.operator().as_replica(Method::POST, "orderA", paths::BUY_PATIENTLY).json(&purchase)).await;
+        Answer::to(shop.operator().as_replica(Method::POST, "orderA", "/internal/orders/alone").json(&purchase)).await;
         for replica in ["orderA", "orderB"] {
-            let path = paths::customer(CustomerId(id));
+            let path = format!("/internal/customers/{id}");
             let stored = Answer::to(shop.operator().as_replica(Method::GET, replica, &path)).await;
             if stored.text != "sealed" {
                 return Err(format!("{replica}: {stored}"));

@@ -7,8 +7,9 @@ use crate::shop::Shop;
 use crdt::{Content, Object};
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
+use wire::call::Call as _;
+use wire::calls::{CompareBuckets, ReadObjects};
 use wire::cart::{BucketDigests, Digest, Key, ReadReply, ReadRequest};
-use wire::paths;
 
 const LISTS_PER_REQUEST: usize = 500;
 
@@ -26,7 +27,7 @@ impl Shop {
         let mut digests = Vec::new();
         for replica in Replica::CARTS {
             // No replica has this root digest, so the answer has the digests of all buckets.
-            let path = format!("{}?with={}&root={}", paths::BUCKET_DIGESTS, replica.peer(), Digest([0; 32]));
+            let path = CompareBuckets { with: replica.peer().to_string(), root: Digest([0; 32]) }.address();
             let text = self.get(replica, &path).await?;
             let buckets: BucketDigests =
                 serde_json::from_str(&text).during(format!("reading the digests of {replica}"))?;
@@ -61,7 +62,7 @@ impl Shop {
         let key = |list| Key::from_parts("list", list).map_err(|error| ChaosError::new(error.to_string()));
         let ask = |list| Ok(ReadRequest { key: key(list)?, epoch: None });
         let asks: Vec<ReadRequest> = lists.iter().map(ask).collect::<Result<_, ChaosError>>()?;
-        let request = self.http.post(format!("{}{}", self.url(replica), paths::READ_OBJECTS)).json(&asks);
+        let request = self.http.post(format!("{}{}", self.url(replica), ReadObjects::ROUTE.path)).json(&asks);
         let answer = self.with_replica_credentials(request).timeout(REQUEST_TIMEOUT).send().await.during(doing())?;
         let had: Vec<ReadReply> = answer.error_for_status().during(doing())?.json().await.during(doing())?;
         let copy = |had| match had {

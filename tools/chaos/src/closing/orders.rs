@@ -8,7 +8,6 @@ use journal::{ActorId, Head, Held};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
-use wire::paths;
 
 /// Orders per request.
 const PAGE_SIZE: usize = 1_000;
@@ -87,7 +86,7 @@ impl Shop {
     }
 
     async fn held(&self, replica: Replica) -> Result<Held, ChaosError> {
-        let text = self.get(replica, paths::JOURNAL_HEADS).await?;
+        let text = self.get(replica, "/internal/journal/heads").await?;
         serde_json::from_str(&text).during(format!("reading the journal heads of {replica}"))
     }
 }

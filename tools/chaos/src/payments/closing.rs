@@ -7,12 +7,13 @@ use crate::shop::Shop;
 use domain::online_payment::PAYMENT_WINDOW_MS;
 use domain::order::{Order, Receipt};
 use futures::stream::{self, StreamExt as _};
+use order_rules::calls::ReadReceipt;
 use order_rules::online_payment::obstacles;
 use order_rules::tasks::{Task, tasks};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use uuid::Uuid;
-use wire::paths;
+use wire::call::Call as _;
 
 /// Time limit for the shop to come to rest. The outbox repeats a task after 15 seconds, and an order may need several.
 const REST_TIMEOUT: Duration = Duration::from_mins(2);
@@ -79,7 +80,7 @@ pub(crate) async fn read_orders(shop: &Shop, ids: Vec<Uuid>) -> BTreeMap<Uuid, O
 async fn read_order(shop: &Shop, id: Uuid) -> Option<Order> {
     let mut copies = Vec::new();
     for replica in Replica::ORDERS {
-        let text = shop.get(replica, &paths::receipt(id)).await.ok();
+        let text = shop.get(replica, &ReadReceipt { id: id.to_string() }.address()).await.ok();
         copies.extend(text.and_then(|text| serde_json::from_str::<Receipt>(&text).ok()));
     }
     copies.into_iter().map(|receipt| receipt.order).reduce(order_rules::ledger::join)

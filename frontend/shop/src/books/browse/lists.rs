@@ -12,6 +12,7 @@ use std::future::Future;
 use std::sync::Arc;
 use std::time::Instant;
 use tier_clients::cache::{Book, BookList, ListKey};
+use wire::calls::{FindBooks, ListBooks, ListNewest, ListRelated, ListTopics, ReadOffers};
 
 /// Books per request to a catalog.
 const BOOKS_PER_REQUEST: usize = 1_000;
@@ -60,7 +61,8 @@ impl Browse {
             let mut states: Vec<ItemState> = Vec::new();
             loop {
                 let after = states.last().map(|state| state.id);
-                let chunk = inner.catalogs.books(Some(&topic), false, after, BOOKS_PER_REQUEST).await?;
+                let query = ListBooks { topic: Some(topic.to_string()), below: false, after, limit: BOOKS_PER_REQUEST };
+                let chunk = inner.catalogs.read(&query).await?;
                 let last = chunk.len() < BOOKS_PER_REQUEST;
                 states.extend(chunk);
                 if last || states.len() >= MAX_LIST_BOOKS {
@@ -141,11 +143,19 @@ impl Browse {
             let mut search = None;
             let states = match &key {
                 ListKey::Books { topic, below, after, limit } => {
-                    inner.catalogs.books(topic.as_deref(), *below, *after, *limit).await?
+                    let query = ListBooks {
+                        topic: topic.as_deref().map(String::from),
+                        below: *below,
+                        after: *after,
+                        limit: *limit,
+                    };
+                    inner.catalogs.read(&query).await?
                 }
-                ListKey::Related { item, limit } => inner.catalogs.related(*item, *limit).await?,
+                ListKey::Related { item, limit } => {
+                    inner.catalogs.read(&ListRelated { item: *item, limit: *limit }).await?
+                }
                 ListKey::Items(items) => inner.catalogs.items(items).await?,
-                ListKey::Offers(isbns) => inner.catalogs.offers(isbns).await?,
+                ListKey::Offers(isbns) => inner.catalogs.read(&ReadOffers(isbns.clone())).await?,
                 ListKey::Search(request) => {
                     let found = inner.catalogs.search(request).await?;
                     let mut found = found.map_err(|problem| BrowseError::Search(problem.into()))?;
@@ -153,7 +163,7 @@ impl Browse {
                     search = Some(found.with_books(Vec::new()));
                     states
                 }
-                ListKey::Newest { limit } => inner.catalogs.newest(*limit).await?,
+                ListKey::Newest { limit } => inner.catalogs.read(&ListNewest { limit: *limit }).await?,
             };
             let books = inner.cache.absorb_all(states, asked_at);
             let list = Arc::new(BookList::new(books, asked_at).with_search(search));
@@ -188,7 +198,7 @@ impl Browse {
     pub async fn find(&self, words: &str, after: Option<ItemId>, limit: usize, seen: &Seen) -> Answer<Found<Part>> {
         let asked_at = Instant::now();
         self.0.cache.count_miss();
-        let states = self.0.catalogs.find(words, after, limit + 1).await?;
+        let states = self.0.catalogs.read(&FindBooks { q: words.to_owned(), after, limit: limit + 1 }).await?;
         let list = BookList::new(self.0.cache.absorb_all(states, asked_at), asked_at);
         let books = match self.newer_books(&list, seen).await {
             Some(books) => books,
@@ -212,7 +222,7 @@ impl Browse {
             let inner = Arc::clone(&inner);
             landed(self.0.topics_flights.ask((), move || async move {
                 let asked_at = Instant::now();
-                let mut topics = inner.catalogs.topics().await?;
+                let mut topics = inner.catalogs.read(&ListTopics).await?;
                 topics.retain(|count| count.topic != topic::SPECIAL_ORDER);
                 let topics = Arc::new(topics);
                 *inner.topics.lock() = Some((Arc::clone(&topics), asked_at));

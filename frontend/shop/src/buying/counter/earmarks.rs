@@ -6,6 +6,7 @@ use crate::stock::queues::Allotment;
 use domain::order::Order;
 use domain::waiting::WaitingAction;
 use domain::{IdempotencyKey, ItemId, OperatorName, OrderNumber, Problem, ProblemKind};
+use order_rules::calls::UpdateWaitingOrder;
 use order_rules::put_aside::units_on_shelf;
 use std::collections::BTreeMap;
 use uuid::Uuid;
@@ -69,11 +70,9 @@ impl Counter {
         delivery: Uuid,
         by: &OperatorName,
     ) -> Result<EarmarkOutcome, Problem> {
-        let order = self
-            .orders
-            .orders
-            .update_waiting_order(order, WaitingAction::Receive { item, copies, delivery }, by)
-            .await?;
+        let action = WaitingAction::Receive { item, copies, delivery };
+        let update = UpdateWaitingOrder { order: order.to_string(), action, by: by.clone() };
+        let order = self.orders.orders.call(&update).await?;
         let delivered = order.added_units(item, Some(delivery));
         // The order may have got a free copy since the scan. That one can stay on the shelf, as the scanned one is put aside already.
         let from_shelf = units_on_shelf(&order, item).min(order.added_units(item, None));

@@ -7,6 +7,7 @@ use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem, ProblemKi
 use futures::StreamExt as _;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
+use wire::calls::{ListStocked, RecordPromise};
 use wire::count::{CountOutcome, ShelfStock};
 
 /// Maximum titles of a delivery.
@@ -141,7 +142,7 @@ impl Counter {
         let book = self.inventory.book_units(item, copies.into(), Some(&part_key(key, item, 0)), by).await?;
         // Otherwise these copies would count as promised if staff then limited the edition to them.
         if book.promised.is_unset() && book.embargo(self.orders.settings.current().today()).is_some() {
-            return self.catalogs.record_promise(item, false).await;
+            return self.catalogs.change_at_home(item, false, &RecordPromise { item, is_promised: false }).await;
         }
         Ok(book)
     }
@@ -173,7 +174,7 @@ impl Counter {
 
     /// Returns the next books that have ever had copies, also archived ones; none after the last.
     pub async fn stocked_books(&self, after: Option<ItemId>) -> Result<Vec<ItemState>, Problem> {
-        Ok(self.catalogs.stocked(after, BOOKS_PER_REQUEST).await?)
+        Ok(self.catalogs.read(&ListStocked { after, limit: BOOKS_PER_REQUEST }).await?)
     }
 
     /// Returns stocked titles that a count lacks. A title whose only copies are ordered is one of them.
@@ -185,7 +186,7 @@ impl Counter {
         let name = query.shelf.to_lowercase();
         let mut found = Unscanned { books: Vec::new(), next: query.after };
         loop {
-            let mut books = self.catalogs.stocked(found.next, BOOKS_PER_REQUEST).await?;
+            let mut books = self.catalogs.read(&ListStocked { after: found.next, limit: BOOKS_PER_REQUEST }).await?;
             found.next = books.last().map(|book| book.id).filter(|_| books.len() == BOOKS_PER_REQUEST);
             books.retain(|book| !book.is_archived() && !query.scanned.contains(&book.id));
             books.retain(|book| name.is_empty() || book.shelf().to_lowercase() == name);

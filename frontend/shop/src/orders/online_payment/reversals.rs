@@ -99,7 +99,7 @@ impl OnlinePayments {
 
     async fn order_with(&self, provider: &Stripe, payment: &ProviderId) -> Result<Option<Order>, Failure> {
         let search = Search { document: Some(payment.to_string()), ..Search::default() };
-        let matches = self.orders.search(&SearchQuery { search, page: Page::first(1) }).await.map_err(unavailable)?;
+        let matches = self.orders.read(SearchQuery { search, page: Page::first(1) }).await.map_err(unavailable)?;
         if let Some(sealed) = matches.value.orders.into_iter().next() {
             return Ok(Some(sealed.order));
         }

@@ -9,20 +9,18 @@ use super::gate::SESSION_S;
 use crate::system::census::Census;
 use config::{Member, ReplicaName, Tier};
 use futures::future::join_all;
+use peers::Caller;
 use serde::{Deserialize, Serialize};
-use serve::{Caller, clock};
+use serve::clock;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
-use wire::paths;
 
 /// Time between two exchanges with the other frontends.
 const EXCHANGE_INTERVAL: Duration = Duration::from_secs(2);
-/// Timeout of an exchange. An operator who signs out waits for it.
-const EXCHANGE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Ended sessions, as frontends store and exchange them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +30,11 @@ pub struct SignOutRecord {
     since_s: u64,
     /// The digest of each ended session, and when that session began.
     ended: BTreeMap<String, u64>,
+}
+
+wire::calls! {
+    // An operator who signs out waits for the exchange.
+    impl SignOutRecord -> SignOutRecord = change("/internal/sign-outs").timeout(Duration::from_secs(2));
 }
 
 impl SignOutRecord {
@@ -142,7 +145,7 @@ impl SignOuts {
     }
 
     async fn exchange_with(&self, other: &Member) {
-        match self.caller.post(other, paths::EXCHANGE_SIGN_OUTS, &self.record(), EXCHANGE_TIMEOUT).await {
+        match self.caller.call(other, &self.record()).await {
             Ok(record) => {
                 self.merge(record).await;
                 self.knowledge.send_if_modified(|knowledge| knowledge.unheard.remove(&other.name));

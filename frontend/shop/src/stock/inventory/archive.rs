@@ -4,6 +4,7 @@ use super::Inventory;
 use domain::{ItemId, OperatorName, Problem};
 use std::time::{Duration, Instant};
 use tier_clients::cache::BookUpdate;
+use wire::calls::{CountSamples, ListTopics};
 use wire::item::{ArchiveRequest, BookListPage, BookListRequest, BookSelection, SampleCounts};
 
 /// How long the number of samples is cached.
@@ -18,7 +19,7 @@ impl Inventory {
         by: &OperatorName,
     ) -> Result<Vec<ItemId>, Problem> {
         let asked_at = Some(Instant::now());
-        let changed = self.catalogs.archive(&ArchiveRequest { books, archived, by: by.clone() }).await;
+        let changed = self.catalogs.change_books(&ArchiveRequest { books, archived, by: by.clone() }).await;
         *self.samples.lock() = None;
         let mut ids = Vec::new();
         for state in changed? {
@@ -49,14 +50,14 @@ impl Inventory {
 
     /// Returns the current numbers of sample books.
     pub async fn count_samples(&self) -> Result<SampleCounts, Problem> {
-        let counts = self.catalogs.samples().await?;
+        let counts = self.catalogs.read(&CountSamples).await?;
         self.remember_samples(counts.on_sale);
         Ok(counts)
     }
 
     /// Whether the shop has books, and all of them are samples. It asks the catalogs, because the cache may lack a new book.
     pub async fn has_only_samples(&self) -> Result<bool, Problem> {
-        let titles: u64 = self.catalogs.topics().await?.iter().map(|topic| topic.titles).sum();
+        let titles: u64 = self.catalogs.read(&ListTopics).await?.iter().map(|topic| topic.titles).sum();
         Ok(titles > 0 && titles == self.count_samples().await?.on_sale)
     }
 

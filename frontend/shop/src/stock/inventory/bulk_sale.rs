@@ -9,6 +9,7 @@ use domain::{ItemId, ItemState, Money, OperatorName, Problem};
 use pricing::{PromotionDecision, PromotionTerms};
 use serde::{Deserialize, Serialize};
 use serve::clock;
+use wire::calls::ListBooks;
 use wire::item::MAX_BOOKS;
 use wire::promotion::{FormerPromotionRequest, FormerPromotions, PromotionChange, PromotionRequest};
 
@@ -110,9 +111,10 @@ impl Reduction {
 impl Inventory {
     /// Returns the next part of the books, which is empty at the end. Archived books are left out.
     pub async fn sale_books(&self, books: &SaleBooks, after: Option<ItemId>) -> Result<Vec<ItemState>, Problem> {
+        let page = ListBooks { topic: None, below: true, after, limit: MAX_BOOKS };
         Ok(match books {
-            SaleBooks::All => self.catalogs.books(None, false, after, MAX_BOOKS).await?,
-            SaleBooks::Topic(topic) => self.catalogs.books(Some(topic), true, after, MAX_BOOKS).await?,
+            SaleBooks::All => self.catalogs.read(&page).await?,
+            SaleBooks::Topic(topic) => self.catalogs.read(&ListBooks { topic: Some(topic.clone()), ..page }).await?,
             SaleBooks::Listed(_) if after.is_some() => Vec::new(),
             SaleBooks::Listed(items) => {
                 self.catalogs.items(items).await?.into_iter().filter(|book| !book.is_archived()).collect()
@@ -179,7 +181,7 @@ impl Inventory {
         limit: Option<SaleLimit>,
         progress: Progress,
     ) -> Result<Option<Progress>, Problem> {
-        let FormerPromotions { mut changes, last } = self.catalogs.former_promotions(&request).await?;
+        let FormerPromotions { mut changes, last } = self.catalogs.call(&request).await?;
         for promotion in changes.iter_mut().filter_map(|change| change.promotion.as_mut()) {
             promotion.limit = limit;
         }

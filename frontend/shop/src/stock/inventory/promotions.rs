@@ -8,9 +8,9 @@ use serve::clock;
 use settings::SettingsStore;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 use tier_clients::cache::BookUpdate;
+use wire::calls::LimitSales;
 use wire::promotion::{PriorPriceRequest, PromotionChange, PromotionRequest};
 
 /// Time between two looks at the settings. A look sends no request.
@@ -29,7 +29,7 @@ impl Inventory {
                 let limit = settings.sale_limit(&currency);
                 let is_new = *applied.get_or_insert(limit) != limit;
                 if is_new || repeat_at.is_some_and(|at| at <= Instant::now()) {
-                    match self.catalogs.limit_sales(limit).await {
+                    match self.catalogs.call(&LimitSales(limit)).await {
                         Ok(_) => {
                             (applied, repeat_at) = (Some(limit), is_new.then(|| Instant::now() + REPETITION_DELAY));
                         }
@@ -50,9 +50,7 @@ impl Inventory {
         let now_ms = clock::now_ms();
         let prior_prices = if terms.rules.needs_prior_price {
             let books = books.iter().map(|book| book.id).collect();
-            self.catalogs
-                .prior_prices(&PriorPriceRequest { books, start_ms: terms.rules.start_ms(terms.days, now_ms) })
-                .await?
+            self.catalogs.call(&PriorPriceRequest { books, start_ms: terms.rules.start_ms(terms.days, now_ms) }).await?
         } else {
             BTreeMap::new()
         };
@@ -73,7 +71,7 @@ impl Inventory {
 
     pub(super) async fn send_promotions(&self, request: &PromotionRequest) -> Result<Vec<ItemState>, Problem> {
         let asked_at = Some(Instant::now());
-        let books = self.catalogs.set_promotions(request).await?;
+        let books = self.catalogs.change_books(request).await?;
         for state in &books {
             self.cache.absorb(BookUpdate { state: state.clone(), asked_at });
         }

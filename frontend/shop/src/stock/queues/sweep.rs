@@ -10,12 +10,14 @@ use domain::order::Order;
 use domain::waiting::AwaitedLine;
 use domain::{ItemId, ItemState, OperatorName, Problem};
 use order_rules::delays::changed_sale_day;
+use order_rules::listing::messages::DemandQuery;
 use serve::clock;
 use session::Seen;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
+use wire::calls::RecordPromise;
 
 /// Time between two looks for free copies.
 const SWEEP_INTERVAL: Duration = Duration::from_secs(15);
@@ -60,7 +62,7 @@ impl Queues {
 
     /// `announced` has the days that the orders know already.
     async fn sweep(&self, on_order: &OnOrder, announced: &mut Embargoes) -> Result<(), Problem> {
-        let demand = self.orders.demand().await?.value;
+        let demand = self.orders.read(DemandQuery).await?.value;
         let books = self.browse.known_books(demand.missing.keys().chain(&demand.complete).copied().collect()).await?;
         let today = self.settings.current().today();
         let can_fill = |book: &ItemState| demand.missing.contains_key(&book.id) && book.count() > 0;
@@ -71,7 +73,7 @@ impl Queues {
         for (&item, book) in &books {
             // Without a record, the promise would end on the first day of sale, delivered or not.
             if book.state().promised.is_unset() && book.state().is_promised(today) {
-                drop(self.catalogs.record_promise(item, true).await);
+                drop(self.catalogs.change_at_home(item, false, &RecordPromise { item, is_promised: true }).await);
             }
             let can_release = demand.complete.contains(&item) && !book.state().is_held_back(today);
             if can_fill(book.state()) || can_release {

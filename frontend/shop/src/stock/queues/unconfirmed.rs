@@ -9,7 +9,9 @@ use domain::order::Order;
 use domain::sale::Line;
 use domain::waiting::{AwaitedLine, Expectation, WaitingAction};
 use domain::{ItemId, OperatorName, Problem, Shortfall};
+use order_rules::calls::UpdateWaitingOrder;
 use order_rules::delays::reduction;
+use order_rules::listing::messages::DemandQuery;
 use std::collections::{BTreeMap, BTreeSet};
 use wire::item::ReachableStock;
 
@@ -54,7 +56,7 @@ impl Queues {
             return Outage::default();
         }
         let items: Vec<ItemId> = lines.iter().map(|line| line.item).collect();
-        let (stocks, demand) = futures::join!(self.catalogs.reachable_stock(&items), self.orders.demand());
+        let (stocks, demand) = futures::join!(self.catalogs.reachable_stock(&items), self.orders.read(DemandQuery));
         // Without the demand, the catalog still refuses a line that exceeds the stock.
         let awaited = demand.map_or_default(|demand| demand.value.missing);
         let outages = stocks.iter().map(|stock| Outage::new(lines, stock, &awaited));
@@ -93,7 +95,9 @@ impl Queues {
     /// Asks the order's own catalog first: the last copy may have gone to this very order a moment ago.
     async fn give_up_unless_filled(&self, order: &Order, item: ItemId) -> Result<(), Problem> {
         let by = OperatorName::default();
-        let order = self.orders.update_waiting_order(order.number, WaitingAction::Refresh, &by).await?;
+        let action = WaitingAction::Refresh;
+        let order =
+            self.orders.call(&UpdateWaitingOrder { order: order.number.to_string(), action, by: by.clone() }).await?;
         let is_missing = order.unconfirmed_items().any(|other| other == item);
         if let Some(line) = reduction(&order, item, order.held_units(item)).filter(|_| is_missing) {
             // The outbox cancels the copies, and tells the customer.

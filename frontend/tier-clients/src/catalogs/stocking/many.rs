@@ -2,14 +2,13 @@
 
 use super::{Catalogs, to_problem};
 use config::Member;
-use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName, Problem, timeouts};
-use serde::Serialize;
-use serde::de::DeserializeOwned;
-use serve::stand_in::Target;
+use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName, Problem};
+use peers::Attempts;
 use std::collections::BTreeMap;
 use std::time::Duration;
+use wire::call::Call;
+use wire::calls::ReadShelves;
 use wire::count::{BookCount, CountOutcome, CountRequest, LastCountsQuery, MAX_BOOKS, ShelfStock};
-use wire::paths;
 
 /// Maximum books of a request that reads shelves.
 const BOOKS_PER_READ: usize = 1_000;
@@ -24,7 +23,7 @@ impl Catalogs {
     /// # Errors
     /// 503 if no catalog answers.
     pub async fn shelves(&self, items: &[ItemId]) -> Result<BTreeMap<ItemId, ShelfStock>, Problem> {
-        self.read_at_homes(paths::READ_SHELVES, items, <[ItemId]>::to_vec).await
+        self.read_at_homes(items, ReadShelves).await
     }
 
     /// Returns the time of each book's last count, if that was since `since_ms`.
@@ -32,18 +31,17 @@ impl Catalogs {
     /// # Errors
     /// 503 if no catalog answers.
     pub async fn last_counts(&self, items: &[ItemId], since_ms: u64) -> Result<BTreeMap<ItemId, u64>, Problem> {
-        self.read_at_homes(paths::READ_LAST_COUNTS, items, |books| LastCountsQuery { books: books.to_vec(), since_ms })
-            .await
+        self.read_at_homes(items, |books| LastCountsQuery { books, since_ms }).await
     }
 
     /// Asks each book's home, or another catalog if that is down.
-    async fn read_at_homes<Q: Serialize, T: DeserializeOwned>(
+    async fn read_at_homes<C: Call<Response = BTreeMap<ItemId, T>>, T>(
         &self,
-        path: &str,
         items: &[ItemId],
-        query: impl Fn(&[ItemId]) -> Q,
+        query: impl Fn(Vec<ItemId>) -> C,
     ) -> Result<BTreeMap<ItemId, T>, Problem> {
         let caller = self.replicas.caller();
+        let mut attempts = Attempts::new(C::ROUTE.effect);
         let mut values = BTreeMap::new();
         for (_, items) in self.by_home(items.iter().copied()) {
             for items in items.chunks(BOOKS_PER_READ) {
@@ -51,8 +49,8 @@ impl Catalogs {
                 members.sort_by_key(|member| self.fleet().is_down(&member.name));
                 let mut part = Ok(BTreeMap::<ItemId, T>::new());
                 for member in &members {
-                    let response = caller.post(member, path, &query(items), timeouts::RELAYED_REQUEST).await;
-                    part = response.map_err(|error| to_problem(member, error));
+                    let response = caller.call(member, &query(items.to_vec())).await;
+                    part = response.map_err(|error| attempts.record(to_problem(member, error)));
                     if part.is_ok() {
                         break;
                     }
@@ -67,9 +65,9 @@ impl Catalogs {
     ///
     /// It is the highest number that a ready catalog knows, because one of them may just have got a copy back.
     pub async fn free_copies(&self, item: ItemId) -> u64 {
+        let caller = self.replicas.caller().with_timeout(FREE_COPIES_TIMEOUT);
         let ask = async |member: Member| {
-            let shelves: BTreeMap<ItemId, ShelfStock> =
-                self.replicas.caller().post(&member, paths::READ_SHELVES, &[item], FREE_COPIES_TIMEOUT).await.ok()?;
+            let shelves = caller.call(&member, &ReadShelves(vec![item])).await.ok()?;
             Some(shelves.get(&item)?.for_sale)
         };
         futures::future::join_all(self.fleet().ready().into_iter().map(ask))
@@ -96,11 +94,7 @@ impl Catalogs {
                 if failure.is_none() {
                     let books = items.iter().map(|item| (*item, counts[item])).collect();
                     let request = CountRequest { key: key.clone(), books, force: false, cause: cause.clone() };
-                    let post = async |to: Target| -> Result<BTreeMap<ItemId, CountOutcome>, _> {
-                        let path = to.path(paths::COUNT_SHELF);
-                        self.replicas.caller().post(&to.member, &path, &request, COUNT_TIMEOUT).await
-                    };
-                    match self.router().call(&home, post).await {
+                    match self.router().with_timeout(COUNT_TIMEOUT).call(&home, &request).await {
                         Ok((_, part)) => outcomes.extend(part),
                         Err(error) => failure = Some(CountOutcome::Failed(Box::new(to_problem(&home, error)))),
                     }

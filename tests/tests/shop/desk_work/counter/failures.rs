@@ -52,7 +52,7 @@ async fn an_interrupted_hand_over_is_completed_by_the_same_form() {
     let namespace = domain::ids::shop_namespace(shop.secrets().names.expose());
     let order = OrderId::from_key(namespace, &Buyer::counter(), &"second".parse().expect("a key"));
     let purchase = Purchase::new(order, Buyer::counter(), Basket::single(ItemId(2), Quantity::ONE));
-    let request = shop.operator().as_replica(Method::POST, "orderA", wire::paths::BUY);
+    let request = shop.operator().as_replica(Method::POST, "orderA", "/internal/orders");
     Answer::to(request.json(&[purchase])).await.has_status(200);
     let sold = clerk.books("second open 1:2:2").await;
     assert!(button_value(&sold, "undo-sale").is_some());

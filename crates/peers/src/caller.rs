@@ -1,9 +1,7 @@
-//! HTTP client for calls between replicas: JSON bodies, a timeout for each call, and errors that state whether the call may
-//! have had an effect.
+//! HTTP client for calls between replicas. The type of a message gives its route, timeout and response: see [`wire::call`].
 //!
 //! If an error is [`CallError::definite`], nothing happened and the caller may ask another replica. Otherwise it may only retry
-//! with the same key. Retries, the choice of a replica and batches are in `budget`, `fleet` and `batch_queue`, and the
-//! timeouts in [`domain::timeouts`].
+//! with the same key. Retries, the choice of a replica and batches are in `budget`, `fleet` and `batch_queue`.
 
 mod contacts;
 mod error;
@@ -12,10 +10,6 @@ mod run_on;
 pub use error::CallError;
 pub(crate) use error::Failure;
 
-use crate::expiry::{self, Uptimes};
-use crate::guard::{CLUSTER_HEADER, REPLICA_HEADER, RESTORE_HEADER};
-use crate::health::Ready;
-use crate::{request_id, tls, version};
 use bytes::Bytes;
 use config::{Member, ReplicaName, Secrets};
 use contacts::Contacts;
@@ -25,13 +19,17 @@ use reqwest::header::{AUTHORIZATION, CONTENT_TYPE, HeaderMap, HeaderValue};
 use reqwest::{Method, RequestBuilder, Response};
 use run_on::RunOn;
 use serde::Serialize;
-use serde::de::DeserializeOwned;
+use serve::expiry::{self, Uptimes};
+use serve::guard::{CLUSTER_HEADER, REPLICA_HEADER, RESTORE_HEADER};
+use serve::health::Ready;
+use serve::{request_id, tls, version};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use wire::call::{self, Body, Call, FromBody, HOME_HEADER, Route};
 
 /// A call that yields the body of a successful response. It is boxed, because the code of an `async fn` is compiled again in each
 /// crate that awaits it.
-type Call<'a> = BoxFuture<'a, Result<Vec<u8>, CallError>>;
+type Exchange<'a> = BoxFuture<'a, Result<Vec<u8>, CallError>>;
 
 /// Time between two checks whether a lost replica has answered a probe.
 const LOSS_CHECK_INTERVAL: Duration = Duration::from_millis(20);
@@ -54,7 +52,26 @@ pub struct Caller {
     /// Whether it reads the responses of any version.
     accepts_any_version: bool,
     answer_bytes: usize,
+    /// Replaces the timeouts of all routes.
+    timeout: Option<Duration>,
     uptimes: Uptimes,
+}
+
+/// A message that is ready to be sent. It is not generic, so the code that sends it is compiled only once.
+pub(crate) struct Request {
+    pub(crate) route: Route,
+    pub(crate) address: String,
+    pub(crate) body: Bytes,
+    /// The stopped catalog that the message was meant for.
+    pub(crate) home: Option<ReplicaName>,
+}
+
+impl Request {
+    pub(crate) fn new<C: Call>(to: &Member, message: &C) -> Result<Self, CallError> {
+        let body =
+            if const { matches!(C::ROUTE.body, Body::Json) } { json_body(to, message)? } else { message.bytes() };
+        Ok(Self { route: C::ROUTE, address: message.address(), body, home: None })
+    }
 }
 
 /// A request that has expired is sent a second time, if its caller still waits. Nothing was done the first time.
@@ -113,6 +130,7 @@ impl Caller {
             encrypts: secrets.encrypt,
             accepts_any_version: false,
             answer_bytes: MAX_ANSWER_BYTES,
+            timeout: None,
             uptimes: Uptimes::default(),
         }
     }
@@ -135,65 +153,63 @@ impl Caller {
         self
     }
 
-    /// Sends a GET for `path`, such as `/item/7?x=1`, to `to` and parses the response. It times out after `deadline`.
+    /// Returns a client whose calls have this timeout, instead of that of their routes.
+    #[must_use]
+    pub fn with_timeout(&self, timeout: Duration) -> Self {
+        Self { timeout: Some(timeout), ..self.clone() }
+    }
+
+    pub(crate) fn timeout(&self, route: &Route) -> Duration {
+        self.timeout.unwrap_or(route.timeout)
+    }
+
+    /// Sends a message to a replica, and returns the response.
     ///
     /// # Errors
-    /// [`CallError`], which states whether another replica may help.
-    pub async fn get<T: DeserializeOwned>(&self, to: &Member, path: &str, deadline: Duration) -> Result<T, CallError> {
-        parse_answer(to, &self.call(to, self.request(to, Method::GET, path), deadline).await?)
+    /// [`CallError`], which states whether the call may have had an effect, and whether another replica may help.
+    pub fn call<'a, C: Call>(
+        &'a self,
+        to: &'a Member,
+        message: &C,
+    ) -> impl Future<Output = Result<C::Response, CallError>> + use<'a, C> {
+        let request = Request::new(to, message);
+        async move { parse_response(to, self.send(to, &request?).await?) }
     }
 
-    /// Sends `body` to `path` of `to` by POST and parses the response. It times out after `deadline`.
-    ///
-    /// # Errors
-    /// As [`Self::get`]. Unless it is [`CallError::definite`], the call may have had an effect.
-    pub async fn post<B: Serialize + ?Sized, T: DeserializeOwned>(
-        &self,
-        to: &Member,
-        path: &str,
-        body: &B,
-        deadline: Duration,
-    ) -> Result<T, CallError> {
-        parse_answer(to, &self.change(to, Method::POST, path, json_body(to, body)?, deadline).await?)
+    /// Sends a request. `to` refuses one with a JSON body if it arrives late: see [`serve::expiry`].
+    pub(crate) fn send<'a>(&'a self, to: &'a Member, request: &'a Request) -> Exchange<'a> {
+        Box::pin(async move {
+            let timeout = self.timeout(&request.route);
+            if !matches!(request.route.body, Body::Json) {
+                return self.execute(to, self.build(to, request), timeout).await;
+            }
+            let began = Instant::now();
+            match self.attempt(to, request, timeout, Attempt::First).await {
+                Err(error) if error.has_expired() && !expiry::has_passed() => {
+                    self.attempt(to, request, timeout.saturating_sub(began.elapsed()), Attempt::Second).await
+                }
+                answer => answer,
+            }
+        })
     }
 
-    /// Sends `body` to `path` of `to` by PUT and parses the response. It times out after `deadline`.
-    pub async fn put<B: Serialize + ?Sized, T: DeserializeOwned>(
-        &self,
-        to: &Member,
-        path: &str,
-        body: &B,
-        deadline: Duration,
-    ) -> Result<T, CallError> {
-        parse_answer(to, &self.change(to, Method::PUT, path, json_body(to, body)?, deadline).await?)
-    }
-
-    /// Sends a GET for `path` to `to` and returns the body without parsing it.
-    pub async fn get_bytes(&self, to: &Member, path: &str, deadline: Duration) -> Result<Vec<u8>, CallError> {
-        self.call(to, self.request(to, Method::GET, path), deadline).await
-    }
-
-    /// Sends the bytes `body` to `path` of `to` by PUT and parses the response. It times out after `deadline`.
-    pub async fn put_bytes<T: DeserializeOwned>(
-        &self,
-        to: &Member,
-        path: &str,
-        body: Bytes,
-        deadline: Duration,
-    ) -> Result<T, CallError> {
-        let media = HeaderValue::from_static("application/octet-stream");
-        let request = self.request(to, Method::PUT, path).header(CONTENT_TYPE, media).body(body);
-        parse_answer(to, &self.call(to, request, deadline).await?)
-    }
-
-    /// Sends a DELETE for `path` to `to` and parses the response. It times out after `deadline`.
-    pub async fn delete<T: DeserializeOwned>(
-        &self,
-        to: &Member,
-        path: &str,
-        deadline: Duration,
-    ) -> Result<T, CallError> {
-        parse_answer(to, &self.call(to, self.request(to, Method::DELETE, path), deadline).await?)
+    fn build(&self, to: &Member, Request { route, address, body, home }: &Request) -> RequestBuilder {
+        let method = match route.method {
+            call::Method::Get => Method::GET,
+            call::Method::Post => Method::POST,
+            call::Method::Put => Method::PUT,
+            call::Method::Delete => Method::DELETE,
+        };
+        let mut request = self.request(to, method, address);
+        if let Some(home) = home {
+            request = request.header(HOME_HEADER, home.as_str());
+        }
+        let media_type = match route.body {
+            Body::Empty => return request,
+            Body::Json => "application/json",
+            Body::Bytes => "application/octet-stream",
+        };
+        request.header(CONTENT_TYPE, HeaderValue::from_static(media_type)).body(body.clone())
     }
 
     fn request(&self, to: &Member, method: Method, path: &str) -> RequestBuilder {
@@ -205,18 +221,27 @@ impl Caller {
             Some(id) => request.header(request_id::HEADER, id.as_str()),
             None => request,
         };
-        if crate::idle::wakes_others() { request } else { request.header(crate::idle::HEADER, 1) }
+        if serve::idle::wakes_others() { request } else { request.header(serve::idle::HEADER, 1) }
     }
 
     pub(crate) fn contacts(&self) -> &Contacts {
         &self.contacts
     }
 
+    /// Checks that a response comes from a replica of this version.
     pub(crate) fn check_version(&self, to: &Member, answer: &Answer) -> Result<(), CallError> {
         if self.accepts_any_version {
             return Ok(());
         }
-        version::check_response(to, answer.status, answer.version.as_deref())
+        let version = match (answer.version.as_deref(), answer.status) {
+            (Some(version::VERSION), _) => return Ok(()),
+            (Some(other), _) => other,
+            (None, 403) => version::UNNAMED,
+            (None, status) => {
+                return Err(CallError::malformed(to, &format!("it has status {status}, and names no version")));
+            }
+        };
+        Err(CallError::OtherVersion { to: to.name.clone(), version: version.to_owned() })
     }
 
     /// Parses the answer to a probe, and stores the uptime in it.
@@ -229,52 +254,23 @@ impl Caller {
         Some(state)
     }
 
+    /// Returns the state of a replica, whether it is ready or not; `None` if it does not answer, or has other secrets.
+    pub async fn state(&self, of: &Member) -> Option<Ready> {
+        serde_json::from_slice(&self.probe(of).await.ok()?.body).ok()
+    }
+
     /// Asks for `/readyz`, even if the replica is lost, and returns any response.
     pub(crate) async fn probe(&self, to: &Member) -> Result<Answer, Failure> {
         exchange(to, self.request(to, Method::GET, "/readyz"), timeouts::REQUEST, self.answer_bytes).await
     }
 
-    /// Sends a request that `to` refuses if it arrives late: see [`crate::expiry`].
-    fn change<'a>(
+    pub(crate) fn attempt<'a>(
         &'a self,
         to: &'a Member,
-        method: Method,
-        path: &'a str,
-        body: Bytes,
-        deadline: Duration,
-    ) -> Call<'a> {
-        Box::pin(async move {
-            let began = Instant::now();
-            let request = || with_json(self.request(to, method.clone(), path), body.clone());
-            match self.attempt(to, request(), deadline, Attempt::First).await {
-                Err(error) if error.has_expired() && !expiry::has_passed() => {
-                    self.attempt(to, request(), deadline.saturating_sub(began.elapsed()), Attempt::Second).await
-                }
-                answer => answer,
-            }
-        })
-    }
-
-    /// Like [`Self::post`], but leaves the second attempt to the caller.
-    pub(crate) async fn post_once<B: Serialize + ?Sized, T: DeserializeOwned>(
-        &self,
-        to: &Member,
-        path: &str,
-        body: &B,
+        request: &'a Request,
         deadline: Duration,
         attempt: Attempt,
-    ) -> Result<T, CallError> {
-        let request = with_json(self.request(to, Method::POST, path), json_body(to, body)?);
-        parse_answer(to, &self.attempt(to, request, deadline, attempt).await?)
-    }
-
-    fn attempt<'a>(
-        &'a self,
-        to: &'a Member,
-        mut request: RequestBuilder,
-        deadline: Duration,
-        attempt: Attempt,
-    ) -> Call<'a> {
+    ) -> Exchange<'a> {
         Box::pin(async move {
             let is_purchase = expiry::deadline().is_some();
             // Without the uptime, a purchase couldn't expire. After a first attempt has, the replica may have been restarted.
@@ -286,13 +282,14 @@ impl Caller {
                 Attempt::First if is_purchase => Patience::Request.with_round_trip(self.round_trip()).min(deadline),
                 Attempt::First | Attempt::Second => deadline,
             };
+            let mut request = self.build(to, request);
             if let Some(validity) = self.uptimes.header(&to.name, lasts) {
                 request = request.header(expiry::HEADER, validity);
             }
             if let Some((name, time_left)) = expiry::deadline_header() {
                 request = request.header(name, time_left);
             }
-            self.call(to, request, deadline).await
+            self.execute(to, request, deadline).await
         })
     }
 
@@ -304,7 +301,7 @@ impl Caller {
         Ok(())
     }
 
-    fn call<'a>(&'a self, to: &'a Member, request: RequestBuilder, deadline: Duration) -> Call<'a> {
+    fn execute<'a>(&'a self, to: &'a Member, request: RequestBuilder, deadline: Duration) -> Exchange<'a> {
         Box::pin(async move {
             self.wait_if_lost(to).await?;
             let (member, answer_bytes) = (to.clone(), self.answer_bytes);
@@ -364,21 +361,11 @@ async fn read_body(to: &Member, mut response: Response, limit: usize) -> Result<
     Ok(body)
 }
 
-fn parse_answer<T: DeserializeOwned>(to: &Member, body: &[u8]) -> Result<T, CallError> {
-    serde_json::from_str(json_text(to, body)?).map_err(|error| CallError::malformed(to, &error))
+pub(crate) fn parse_response<T: FromBody>(to: &Member, body: Vec<u8>) -> Result<T, CallError> {
+    T::from_body(body).map_err(|error| CallError::malformed(to, &error))
 }
 
-/// Returns a body as text. One UTF-8 check for all of it is faster than one for each string: a page of books has hundreds. An empty
-/// body counts as `null`, so that a 204 parses as `()`.
-fn json_text<'a>(to: &Member, body: &'a [u8]) -> Result<&'a str, CallError> {
-    if body.is_empty() { Ok("null") } else { str::from_utf8(body).map_err(|error| CallError::malformed(to, &error)) }
-}
-
-fn with_json(request: RequestBuilder, body: Bytes) -> RequestBuilder {
-    request.header(CONTENT_TYPE, HeaderValue::from_static("application/json")).body(body)
-}
-
-fn json_body<B: Serialize + ?Sized>(to: &Member, body: &B) -> Result<Bytes, CallError> {
+pub(crate) fn json_body(to: &Member, body: &impl Serialize) -> Result<Bytes, CallError> {
     serde_json::to_vec(body).map(Bytes::from).map_err(|error| CallError::malformed(to, &error))
 }
 

@@ -5,9 +5,9 @@
 
 use super::table::{Finding, Table};
 use crate::caller::{Answer, CallError, Caller, Failure};
-use crate::health::Ready;
 use config::Member;
 use futures::stream::{FuturesUnordered, StreamExt as _};
+use serve::health::Ready;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::time::{sleep, timeout};
@@ -58,7 +58,7 @@ impl Prober {
                 sleep(backoff(failures)).await;
             } else {
                 tokio::select! {
-                    () = crate::idle::pause(if ready { READY_INTERVAL } else { NOT_READY_INTERVAL }) => (),
+                    () = serve::idle::pause(if ready { READY_INTERVAL } else { NOT_READY_INTERVAL }) => (),
                     () = self.table.nudged(self.at) => (),
                 }
             }
@@ -97,7 +97,7 @@ impl Prober {
 
     fn record(&self, finding: Finding, marks: u64) -> bool {
         if !matches!(finding, Finding::Ready { .. }) {
-            crate::idle::wake();
+            serve::idle::wake();
         }
         self.table.record(self.at, finding, marks)
     }

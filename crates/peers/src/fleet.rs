@@ -13,11 +13,11 @@ mod table;
 pub use table::{Seen, State};
 
 use crate::caller::{CallError, Caller};
-use crate::{clock, expiry};
 use config::{Member, ReplicaName};
 use domain::timeouts::{self, Patience};
 use probe::Prober;
 use serde_json::Value;
+use serve::{clock, expiry};
 use std::fmt;
 use std::sync::Arc;
 use std::time::{Duration, Instant};

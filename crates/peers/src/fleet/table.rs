@@ -1,13 +1,13 @@
 //! The state of all members of a fleet, with notification of changes.
 
-use crate::certificate::CertificateStatus;
-use crate::clock::{self, ClockJump};
-use crate::disk::DiskStatus;
-use crate::health::Ready;
 use config::{Member, ReplicaName};
 use derive_more::Display;
 use domain::timeouts::MAX_ROUND_TRIP;
 use serde_json::{Value, json};
+use serve::certificate::CertificateStatus;
+use serve::clock::{self, ClockJump};
+use serve::disk::DiskStatus;
+use serve::health::Ready;
 use std::time::{Duration, Instant};
 use tokio::sync::{Notify, watch};
 
@@ -114,7 +114,7 @@ impl Seen {
     fn store(&mut self, report: Report) {
         if report.uptime_ms < self.uptime_ms {
             // It has restarted between two probes.
-            crate::idle::wake();
+            serve::idle::wake();
         }
         self.uptime_ms = report.uptime_ms;
         self.detail = report.detail;
@@ -442,7 +442,12 @@ mod tests {
 
     #[test]
     fn only_an_outage_that_lasts_causes_a_warning() {
-        let log = crate::telemetry::tests::Captured::start();
+        let log = tempfile::NamedTempFile::new().expect("a file");
+        // With only one dispatcher, `tracing` switches a log statement off if another test's thread reaches it first.
+        let _second = tracing::Dispatch::new(tracing_subscriber::fmt().with_writer(std::io::sink).finish());
+        let subscriber =
+            tracing_subscriber::fmt().json().flatten_event(true).with_writer(log.reopen().expect("a file"));
+        let _guard = tracing::subscriber::set_default(subscriber.finish());
         let table = pair();
         let refuse = |at| table.record(at, Finding::Down { reason: "refused".into() }, 0);
         refuse(0);
@@ -452,17 +457,19 @@ mod tests {
         table.rows.send_modify(|rows| rows[1].outage_start = std::time::Instant::now().checked_sub(super::GRACE));
         refuse(1);
         refuse(1);
-        let summary = |line: &serde_json::Value| {
-            ["level", "replica", "message", "peer"].map(|field| line[field].as_str().expect("a text")).join(" ")
+        let summary = |line: &str| {
+            let line: serde_json::Value = serde_json::from_str(line).expect("JSON");
+            ["level", "message", "peer"].map(|field| line[field].as_str().expect("a text")).join(" ")
         };
         let expected = [
-            "INFO catalogA a peer is not responding orderA",
-            "INFO catalogA a peer is not responding orderB",
-            "INFO catalogA a peer is ready orderA",
-            "INFO catalogA a peer is not responding orderA",
-            "WARN catalogA a peer is still unavailable orderB",
+            "INFO a peer is not responding orderA",
+            "INFO a peer is not responding orderB",
+            "INFO a peer is ready orderA",
+            "INFO a peer is not responding orderA",
+            "WARN a peer is still unavailable orderB",
         ];
-        assert_eq!(log.lines().iter().map(summary).collect::<Vec<_>>(), expected);
+        let log = std::fs::read_to_string(log).expect("a log");
+        assert_eq!(log.lines().map(summary).collect::<Vec<_>>(), expected);
     }
 
     #[test]

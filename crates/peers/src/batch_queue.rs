@@ -6,19 +6,20 @@
 //!
 //! A request that is not urgent can wait a moment for the next call, and so needs no call and no commit of its own.
 
-use crate::caller::{Attempt, CallError, Caller};
-use crate::expiry;
-use crate::request_id::{self, RequestId};
+use crate::caller::{Attempt, CallError, Caller, Request, json_body, parse_response};
 use config::Member;
 use domain::timeouts::{self, Patience};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serve::expiry;
+use serve::request_id::{self, RequestId};
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
 use tokio::time::{Instant, timeout_at};
+use wire::call::{Call, Route};
 
 /// A batch of this size shows that many callers are at work.
 const BUSY_BATCH: usize = 4;
@@ -38,19 +39,18 @@ pub struct BatchLimits {
     pub in_flight: usize,
     /// Maximum queued requests; one more is [`CallError::Busy`].
     pub queue: usize,
-    /// Timeout for the start of a call, and then for the call.
-    pub deadline: Duration,
 }
 
 impl Default for BatchLimits {
     fn default() -> Self {
-        Self { batch: 512, in_flight: 2, queue: 4096, deadline: timeouts::REQUEST }
+        Self { batch: 512, in_flight: 2, queue: 4096 }
     }
 }
 
 /// A queue of requests `Q` to one replica, with answers `A`. Clones share it.
 pub struct BatchQueue<Q, A> {
     to: Member,
+    /// Timeout for the start of a call, and then for the call.
     deadline: Duration,
     queue: mpsc::Sender<QueuedRequest<Q, A>>,
     /// Set by each request, and cleared when a batch leaves.
@@ -74,7 +74,7 @@ struct QueuedRequest<Q, A> {
 struct CallSettings {
     caller: Caller,
     to: Member,
-    path: String,
+    route: Route,
     limits: BatchLimits,
 }
 
@@ -83,18 +83,24 @@ where
     Q: Serialize + Send + Sync + 'static,
     A: DeserializeOwned + Send + 'static,
 {
-    /// A queue for `path` of `to`. Its task ends with the last clone.
+    /// A queue to `to`, for the call whose `message` is made of a batch. Its task ends with the last clone.
     ///
     /// A limit of 0 counts as 1.
     ///
     /// # Panics
     /// Outside a tokio runtime.
-    pub fn new(caller: Caller, to: Member, path: impl Into<String>, limits: BatchLimits) -> Self {
+    pub fn new<C: Call<Response = Vec<A>>>(
+        caller: Caller,
+        to: Member,
+        _message: fn(Vec<Q>) -> C,
+        limits: BatchLimits,
+    ) -> Self {
+        let deadline = caller.timeout(&C::ROUTE);
         let (queue, waiting) = mpsc::channel(limits.queue.max(1));
-        let settings = Arc::new(CallSettings { caller, to: to.clone(), path: path.into(), limits });
+        let settings = Arc::new(CallSettings { caller, to: to.clone(), route: C::ROUTE, limits });
         let is_gathering = Arc::default();
         task::spawn(dispatch(settings, waiting, Arc::clone(&is_gathering)));
-        Self { to, deadline: limits.deadline, queue, is_gathering }
+        Self { to, deadline, queue, is_gathering }
     }
 
     /// Whether requests wait for their call, so that another one would join their batch. It is a hint, and may be a moment old.
@@ -256,15 +262,18 @@ impl CallSettings {
         attempt: Attempt,
     ) -> Result<Vec<A>, CallError> {
         let queued = batch.len();
-        metrics::histogram!("lane_batch_size", "to" => self.to.name.to_string(), "path" => self.path.clone())
+        metrics::histogram!("lane_batch_size", "to" => self.to.name.to_string(), "path" => self.route.path)
             .record(u32::try_from(queued).unwrap_or(u32::MAX));
         let requests: Vec<&Q> = batch.iter().map(|queued| &queued.request).collect();
-        let call = self.caller.post_once(&self.to, &self.path, &requests, self.limits.deadline, attempt);
+        let body = json_body(&self.to, &requests)?;
+        let request = Request { route: self.route, address: self.route.path.to_owned(), body, home: None };
+        let call = self.caller.attempt(&self.to, &request, self.caller.timeout(&self.route), attempt);
         let call = request_id::with_request_id(batch_id(batch), call);
-        let answers: Vec<A> = match batch.iter().filter_map(|queued| queued.expiry).min() {
+        let body = match batch.iter().filter_map(|queued| queued.expiry).min() {
             Some(deadline) => expiry::with_deadline(deadline, call).await?,
             None => call.await?,
         };
+        let answers: Vec<A> = parse_response(&self.to, body)?;
         if answers.len() == queued {
             return Ok(answers);
         }

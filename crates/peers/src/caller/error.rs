@@ -1,9 +1,9 @@
 //! Errors of calls between replicas, by what the caller can do next.
 
-use crate::version::VERSION;
 use config::{Member, ReplicaName};
 use domain::{Problem, ProblemKind};
 use public_api::classic;
+use serve::version::VERSION;
 use std::error::Error;
 use std::io;
 use std::time::Duration;

@@ -4,14 +4,17 @@
 //! repetition. While that catalog is stopped, its stand-in does the work, and for a moment at each change neither does. The calls
 //! here follow the work. While all catalogs run, they cost nothing more than a plain call.
 
-use crate::{CallError, Caller, Fleet, Seen, State};
+use crate::attempts::Attempts;
+use crate::caller::{CallError, Caller, Request, parse_response};
+use crate::fleet::{Fleet, Seen, State};
 use config::{Member, ReplicaName};
 use domain::handover::HandoverStatus;
 use domain::{Problem, ProblemKind};
-use futures::future::join_all;
+use futures::future::{BoxFuture, join_all};
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use wire::call::{Call, Effect};
 
 /// Time after a handover in which callers may still go to the wrong catalog, and retry.
 pub const SETTLING_TIME: Duration = Duration::from_secs(3);
@@ -25,9 +28,8 @@ pub fn stand_in_for<'a>(view: &'a [Seen], name: &str) -> Option<&'a Member> {
 }
 
 /// The catalog to which a request goes.
-#[derive(Clone, Debug)]
-pub struct Target {
-    pub member: Member,
+struct Target {
+    member: Member,
     /// The stopped catalog that the request was meant for.
     home: Option<ReplicaName>,
 }
@@ -38,12 +40,6 @@ impl Target {
             Some(stand_in) => Self { member: stand_in.clone(), home: Some(home.name.clone()) },
             None => Self { member: home.clone(), home: None },
         }
-    }
-
-    /// Adds the home's name to a path, so that a stand-in refuses the request once the home is back.
-    pub fn path(&self, path: &str) -> String {
-        let separator = if path.contains('?') { '&' } else { '?' };
-        self.home.as_ref().map_or_else(|| path.to_owned(), |home| format!("{path}{separator}for={home}"))
     }
 }
 
@@ -66,58 +62,53 @@ impl CatalogRouter {
         *self.last_view.lock() = view;
     }
 
-    /// Sends a request to `home` or to its stand-in, and returns the catalog that answered. The request has to be safe to repeat.
-    ///
-    /// # Errors
-    /// The last error; or an earlier one, if that attempt may have had an effect.
-    pub async fn call<T, F: Future<Output = Result<T, CallError>>>(
-        &self,
-        home: &Member,
-        send: impl Fn(Target) -> F,
-    ) -> Result<(Member, T), CallError> {
-        self.follow(home, send, may_have_moved).await
+    /// Returns a router whose calls have this timeout, instead of that of their routes.
+    #[must_use]
+    pub fn with_timeout(&self, timeout: Duration) -> Self {
+        Self { caller: self.caller.with_timeout(timeout), ..self.clone() }
     }
 
-    /// Like [`Self::call`], for a request that must not take effect twice.
+    /// Sends a message to `home` or to its stand-in, and returns the catalog that answered.
     ///
     /// # Errors
-    /// The last error.
-    pub async fn call_once<T, F: Future<Output = Result<T, CallError>>>(
-        &self,
-        home: &Member,
-        send: impl Fn(Target) -> F,
-    ) -> Result<(Member, T), CallError> {
-        self.follow(home, send, |error| error.definite() && may_have_moved(error)).await
+    /// The last error. It is uncertain if any attempt may have had an effect.
+    pub async fn call<C: Call>(&self, home: &Member, message: &C) -> Result<(Member, C::Response), CallError> {
+        let (member, body) = self.follow(home, Request::new(home, message)?).await?;
+        let response = parse_response(&member, body)?;
+        Ok((member, response))
     }
 
-    async fn follow<T, F: Future<Output = Result<T, CallError>>>(
-        &self,
-        home: &Member,
-        send: impl Fn(Target) -> F,
-        may_repeat: fn(&CallError) -> bool,
-    ) -> Result<(Member, T), CallError> {
-        let mut target = self.first_target(home).await;
-        let mut doubt = None;
-        let mut first_failure = None;
-        loop {
-            let error = match send(target.clone()).await {
-                Ok(response) => return Ok((target.member, response)),
-                Err(error) if may_repeat(&error) => error,
-                Err(error) => return Err(doubt.filter(|_| error.worth_another_replica()).unwrap_or(error)),
-            };
-            let is_in_time = first_failure.get_or_insert_with(Instant::now).elapsed() < SETTLING_TIME;
-            let view = self.look().await;
-            let next = Target::new(home, &view);
-            let has_moved = next.member != target.member;
-            if !(is_in_time && (has_moved || is_handing_over(&view))) {
-                return Err(doubt.unwrap_or(error));
+    fn follow<'a>(
+        &'a self,
+        home: &'a Member,
+        mut request: Request,
+    ) -> BoxFuture<'a, Result<(Member, Vec<u8>), CallError>> {
+        Box::pin(async move {
+            let mut target = self.first_target(home).await;
+            let mut attempts = Attempts::new(request.route.effect);
+            let mut first_failure = None;
+            loop {
+                request.home.clone_from(&target.home);
+                let error = match self.caller.send(&target.member, &request).await {
+                    Ok(response) => return Ok((target.member, response)),
+                    Err(error) if may_have_moved(&error) && may_repeat(request.route.effect, &error) => {
+                        attempts.record(error)
+                    }
+                    Err(error) => return Err(attempts.record(error)),
+                };
+                let is_in_time = first_failure.get_or_insert_with(Instant::now).elapsed() < SETTLING_TIME;
+                let view = self.look().await;
+                let next = Target::new(home, &view);
+                let has_moved = next.member != target.member;
+                if !(is_in_time && (has_moved || is_handing_over(&view))) {
+                    return Err(error);
+                }
+                if !has_moved {
+                    tokio::time::sleep(PAUSE).await;
+                }
+                target = next;
             }
-            if !has_moved {
-                tokio::time::sleep(PAUSE).await;
-            }
-            doubt = doubt.or(Some(error).filter(|error| !error.definite()));
-            target = next;
-        }
+        })
     }
 
     /// Repeats an attempt that asks all ready catalogs, if it has failed while the work was passing from one to another.
@@ -128,17 +119,16 @@ impl CatalogRouter {
         &self,
         attempt: impl Fn() -> F,
     ) -> Result<T, Problem> {
-        let mut definite = true;
+        let mut attempts = Attempts::new(Effect::Change);
         let mut first_failure = None;
         loop {
-            let problem = match attempt().await {
+            let problem = match attempt().await.map_err(|problem| attempts.record(problem)) {
                 Err(problem) if problem.status == 503 || problem.kind == ProblemKind::DecidedElsewhere => problem,
                 result => return result,
             };
-            definite &= problem.definite;
             let is_in_time = first_failure.get_or_insert_with(Instant::now).elapsed() < SETTLING_TIME;
             if !(is_in_time && is_handing_over(&self.look().await)) {
-                return Err(Problem { definite, ..problem });
+                return Err(problem);
             }
             tokio::time::sleep(PAUSE).await;
         }
@@ -167,6 +157,13 @@ impl CatalogRouter {
 
 fn is_handing_over(view: &[Seen]) -> bool {
     view.iter().any(|seen| HandoverStatus::from_json(&seen.detail).is_handing_over)
+}
+
+fn may_repeat(effect: Effect, error: &CallError) -> bool {
+    match effect {
+        Effect::Read | Effect::Change => true,
+        Effect::ChangeOnce => error.definite(),
+    }
 }
 
 /// Whether a catalog that has handed its work over would fail like this.
