@@ -16,7 +16,7 @@ const news = /** @type {HTMLElement} */ (document.getElementById('news'));
 /** The latest request. The response to an earlier one would undo a choice. */
 let latest = new AbortController();
 let saving = new AbortController();
-/** Whether something was typed since the draft was saved. */
+/** Whether something was typed since the form was last sent. */
 let isUnsaved = false;
 /** Once the form is on its way, a late save would bring back the draft of an order that is placed. */
 let isSubmitted = false;
@@ -26,8 +26,11 @@ async function update() {
   const request = new AbortController();
   latest = request;
   summary.ariaBusy = 'true';
+  const earlierSave = saving;
   const page = await loadPage(request.signal).catch(() => null);
   if (request.signal.aborted) return;
+  // The response has brought the draft as it was when the request left.
+  if (saving !== earlierSave) save();
   summary.ariaBusy = null;
   const total = page?.getElementById('news')?.dataset.total;
   if (!page || !total) return announce(news.dataset.failure, 'warning');
@@ -39,26 +42,30 @@ async function update() {
   news.dataset.total = total;
 }
 
-/** Saves the draft. The request outlives the page, because a click on a link is what ends the typing in the last field. */
+/** The next change saves everything again, so a failure needs no message. */
 function save() {
   if (isSubmitted) return;
-  isUnsaved = false;
   saving.abort();
   saving = new AbortController();
+  send('exit', 'save', saving.signal).catch(() => {});
+}
+
+/**
+ * Sends the form as if this button was pressed. The request outlives the page, because a click on a link ends the typing in a field.
+ * @param {string} name @param {string} value @param {AbortSignal} signal
+ */
+function send(name, value, signal) {
+  isUnsaved = false;
   const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
-  body.set('exit', 'save');
-  // The next change saves everything again, so a failure needs no message.
-  fetch(form.action, { method: 'POST', body, signal: saving.signal, keepalive: true }).catch(() => {});
+  body.set(name, value);
+  // A code counts only once the customer has finished typing it.
+  body.delete('entry');
+  return fetch(form.action, { method: 'POST', body, signal, keepalive: true });
 }
 
 /** Returns the checkout for the form as it is now; `null` if the shop refuses. @param {AbortSignal} cancelled */
 async function loadPage(cancelled) {
-  const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
-  body.set('update', '1');
-  // A code counts only once the customer has finished typing it.
-  body.delete('entry');
-  const signal = AbortSignal.any([cancelled, AbortSignal.timeout(UPDATE_TIMEOUT_MS)]);
-  const response = await fetch(form.action, { method: 'POST', body, signal });
+  const response = await send('update', '1', AbortSignal.any([cancelled, AbortSignal.timeout(UPDATE_TIMEOUT_MS)]));
   return response.ok ? new DOMParser().parseFromString(await response.text(), 'text/html') : null;
 }
 
@@ -93,9 +100,8 @@ function announce(text, style) {
 }
 
 form.addEventListener('change', ({ target }) => {
-  save();
-  // The response to an update has the draft as it was when the request left.
-  if (/** @type {Element} */ (target).matches(CHOICES)) update().then(save);
+  if (/** @type {Element} */ (target).matches(CHOICES)) update();
+  else save();
 });
 
 form.addEventListener('input', () => (isUnsaved = true));

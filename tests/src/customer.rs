@@ -126,6 +126,13 @@ impl Customer {
         self.send(self.request(Method::POST, action).form(fields)).await
     }
 
+    /// Puts copies of a book into the cart, through the API.
+    pub async fn adds_to_cart(&self, item: u32, copies: u32) {
+        let line = serde_json::json!({"item": item, "quantity": copies});
+        let add = async || self.send(self.request(Method::POST, "/api/v1/cart/items").json(&line)).await;
+        crate::service::until_status(200, add).await;
+    }
+
     /// Buys one copy of a book at the checkout.
     pub async fn presses_buy(&self, item: u32) -> Answer {
         self.checks_out(self.opens(&format!("/checkout?book={item}")).await.has_status(200), &[]).await

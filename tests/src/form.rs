@@ -30,7 +30,7 @@ impl Form {
     }
 
     /// Reads the first form whose markup contains `marker`.
-    pub(crate) fn from_page(page: &Answer, marker: &str) -> Self {
+    pub fn from_page(page: &Answer, marker: &str) -> Self {
         let mut forms = page.text.split("<form").skip(1).filter_map(|rest| rest.split("</form>").next());
         let markup =
             forms.find(|form| form.contains(marker)).unwrap_or_else(|| panic!("no form with {marker}: {page}"));
@@ -71,7 +71,7 @@ impl Form {
     }
 }
 
-fn attribute(tag: &str, name: &str) -> Option<String> {
+pub fn attribute(tag: &str, name: &str) -> Option<String> {
     let (_, rest) = tag.split_once(&format!(" {name}=\""))?;
-    Some(rest.split('"').next()?.replace("&#34;", "\"").replace("&#38;", "&"))
+    Some(rest.split('"').next()?.replace("&#34;", "\"").replace("&#38;", "&").replace("&amp;", "&"))
 }

@@ -53,7 +53,7 @@ pub use builder::Builder;
 pub use certificate::ShopCertificate;
 pub use crowd::{Crowd, Ledger};
 pub use customer::{Bought, Customer};
-pub use form::Form;
+pub use form::{Form, attribute};
 pub use holding_proxy::HoldingProxy;
 pub use launch::{Ports, TemporaryShop};
 pub use lists::{new_gift_list, new_list, shown};

@@ -119,12 +119,6 @@ impl CounterMap {
         self.items.values().filter(|item| sum(item) <= 0).count()
     }
 
-    /// The latest stamp of any field; 0 if there is none. A hybrid clock must not be behind it.
-    pub fn latest_stamp(&self) -> u64 {
-        let entries = self.items.values().flat_map(BTreeMap::values);
-        entries.flat_map(|entry| entry.fields.values()).map(|field| field.stamp).max().unwrap_or(0)
-    }
-
     /// Merges `other` into this state. Returns whether that changed it.
     ///
     /// Commutative, associative and idempotent for all valid states, even for those that no correct history leads to: of two

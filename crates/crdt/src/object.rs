@@ -103,14 +103,6 @@ impl Object {
         }
     }
 
-    /// The latest stamp in the object; 0 if there is none. A hybrid clock must not be behind it.
-    pub fn latest_stamp(&self) -> u64 {
-        match self {
-            Self::Counters(map) => map.latest_stamp(),
-            Self::Elements(set) => set.latest_stamp(),
-        }
-    }
-
     /// The canonical bytes of the state: equal states have equal bytes, and different ones differ. The format is described in
     /// `canonical`; it can't be read back.
     pub fn canonical_bytes(&self) -> Vec<u8> {

@@ -92,11 +92,6 @@ impl Tab {
         }
     }
 
-    /// The list with this [`name`](Self::name).
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::all().find(|tab| tab.name() == name)
-    }
-
     /// Whether staff work it off. Such a list begins with the oldest order, the others with the latest.
     pub fn is_work_list(self) -> bool {
         match self {

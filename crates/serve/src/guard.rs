@@ -30,17 +30,8 @@ pub const REPLICA_HEADER: &str = "bookend-replica";
 pub const RESTORE_HEADER: &str = "bookend-restore";
 
 /// Proof that the caller sent the cluster's id and token, as its replicas do.
-#[derive(Clone, Debug)]
-pub struct Insider {
-    peer: Option<String>,
-}
-
-impl Insider {
-    /// Returns the name that the caller states; for the log only.
-    pub fn peer(&self) -> Option<&str> {
-        self.peer.as_deref()
-    }
-}
+#[derive(Clone, Copy, Debug)]
+pub struct Insider(());
 
 /// Proof that the caller sent the cluster's token. An operator with curl needs nothing else.
 #[derive(Clone, Copy, Debug)]
@@ -73,10 +64,7 @@ impl FromRequest for Insider {
     type Future = Ready<Result<Self, Self::Error>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        ready(
-            authenticate(request, Audience::Replica)
-                .map(|()| Self { peer: peer(request.headers()).map(str::to_owned) }),
-        )
+        ready(authenticate(request, Audience::Replica).map(|()| Self(())))
     }
 }
 
@@ -229,8 +217,7 @@ mod tests {
         let bearer = format!("Bearer {}", secrets.token.expose());
         let cluster = secrets.cluster.to_string();
         let request = request(&secrets, Some(&cluster), Some(&bearer)).insert_header(("Bookend-Replica", "orderB"));
-        let insider = Insider::extract(&request.to_http_request()).await.expect("let in");
-        assert_eq!(insider.peer(), Some("orderB"));
+        Insider::extract(&request.to_http_request()).await.expect("let in");
     }
 
     #[actix_web::test]

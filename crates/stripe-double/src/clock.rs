@@ -20,10 +20,6 @@ impl Clock {
     pub(crate) fn advance(&self, time: Duration) {
         self.lead_ms.fetch_add(milliseconds(time), Ordering::SeqCst);
     }
-
-    pub(crate) fn reset(&self) {
-        self.lead_ms.store(0, Ordering::SeqCst);
-    }
 }
 
 /// Formats a time for the header `Date`.

@@ -140,13 +140,6 @@ impl Double {
         self.shared.clock.advance(time);
     }
 
-    /// Sets the clock back to the real time. What has expired stays so.
-    pub fn reset_clock(&self) {
-        // Taking the state applies the time that has passed.
-        let _api = self.shared.api();
-        self.shared.clock.reset();
-    }
-
     /// Answers requests with this key with 401 from now on.
     pub fn revoke_key(&self, key: &str) {
         self.shared.api().revoked_keys.insert(key.to_owned());

@@ -129,7 +129,6 @@ async fn a_session_is_paid_or_expires_but_never_both() {
     assert!(stripe.double.pay(&paid));
     assert_eq!([expire(&paid).await, expire(&closed).await, expire(&closed).await], [400, 200, 400]);
     stripe.double.advance_clock(Duration::from_hours(24));
-    stripe.double.reset_clock();
     for (id, expected) in [(paid, "complete paid"), (closed, "expired unpaid"), (late, "expired unpaid")] {
         assert!(!stripe.double.pay(&id) && !stripe.double.expire(&id));
         let session = stripe.get(&format!("{SESSIONS}/{id}")).await;

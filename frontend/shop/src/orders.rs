@@ -62,7 +62,7 @@ pub struct OrderService {
     pub(crate) lookups: Lookups,
     pub(crate) browse: Browse,
     pub(crate) inventory: Inventory,
-    pub(crate) queues: Arc<Queues>,
+    pub queues: Arc<Queues>,
     pub(crate) settings: Arc<SettingsStore>,
     pub(crate) currency: Arc<Currency>,
     pub(crate) mailer: Arc<Mailer>,

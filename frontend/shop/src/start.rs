@@ -230,7 +230,13 @@ fn buying_services(
     let codes = Arc::new(Codes::new(store, &orders.settings, &orders.currency, &orders.gift_cards, pages));
     let contexts = Contexts::new(secrets.signing.expose());
     BuyingServices {
-        checkout: Checkout::new(&purchases, &carts, &codes, orders, sourcing.clone()),
+        checkout: Checkout {
+            purchases: Arc::clone(&purchases),
+            carts: Arc::clone(&carts),
+            codes: Arc::clone(&codes),
+            orders: Arc::clone(orders),
+            sourcing: sourcing.clone(),
+        },
         counter: Counter {
             on_order,
             purchases: Arc::clone(&purchases),

@@ -77,9 +77,9 @@ fn classic_endpoints() -> Vec<Endpoint> {
         // No HEAD: it must never buy.
         classic("/buy")
             .log_only_failures()
-            .get(buy::get)
+            .get(buy::buy)
             .described(docs::buy_by_get)
-            .post(buy::post)
+            .post(buy::buy)
             .described(docs::buy_by_post),
         classic("/api/insert").post(carts::insert).described(by_title::insert),
         classic("/api/delete").post(carts::delete).described(by_title::delete),

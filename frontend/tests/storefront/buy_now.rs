@@ -2,13 +2,12 @@
 
 use crate::browser::Browser;
 use crate::cart_pages::quantities;
-use crate::fakes::ReplicaBehaviour;
 use crate::list_pages::to_read;
-use crate::stage::{Stage, set_price};
+use crate::stage::Stage;
 use domain::sale::Refused;
 use domain::{ItemId, Shortfall};
 
-const TWO_COPIES: &str = "/checkout?book=1&quantity=2";
+pub(crate) const TWO_COPIES: &str = "/checkout?book=1&quantity=2";
 
 #[actix_web::test]
 async fn buy_now_orders_that_book_for_a_customer_and_leaves_the_cart_alone() {
@@ -24,7 +23,6 @@ async fn buy_now_orders_that_book_for_a_customer_and_leaves_the_cart_alone() {
     assert!(page.body.contains("Place order (€20.00 to pay)"), "{}", page.body);
     let bought = browser.orders(TWO_COPIES, &page, &[]).await;
     assert!(browser.follows(&bought).await.body.contains("Ann Lee"));
-    assert_eq!(browser.orders(TWO_COPIES, &page, &[]).await.header("location"), bought.header("location"));
     assert_eq!((stage.world.orders(), stage.world.sold(1), stage.world.sold(3)), (1, 2, 0));
     // The browser's Back button loads a new form.
     assert!(
@@ -45,36 +43,6 @@ async fn a_form_without_a_handover_or_a_total_buys_nothing() {
         assert_eq!(browser.orders(TWO_COPIES, &page, &[(missing, "")]).await.status, 409, "{missing}");
     }
     assert_eq!(stage.world.orders(), 0);
-}
-
-#[actix_web::test]
-async fn a_new_price_is_shown_first_but_a_retry_finds_its_order() {
-    let stage = Stage::open().await;
-    let mut browser = Browser::new(&stage);
-    let page = browser.opens(TWO_COPIES).await;
-    set_price(&stage, 1100).await;
-    let refused = browser.orders(TWO_COPIES, &page, &[]).await;
-    assert_eq!((refused.status, stage.world.orders(), refused.field("key")), (409, 0, page.field("key")));
-    for words in
-        ["cost €10.00</a> when you last looked, but now costs €11.00.", "Place order (€22.00 to pay)", "Ann Lee"]
-    {
-        assert!(refused.body.contains(words), "{words}: {}", refused.body);
-    }
-    for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
-    }
-    let lost = browser.orders(TWO_COPIES, &refused, &[]).await;
-    assert_eq!((lost.status, lost.field("key"), lost.field("name")), (503, page.field("key"), "Ann Lee".into()));
-    assert!(lost.body.contains("action=\"/checkout?book=1&#38;quantity=2\""), "{}", lost.body);
-    for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, ReplicaBehaviour::Well);
-        stage.until(name, "ready").await;
-    }
-    let bought = browser.orders(TWO_COPIES, &lost, &[]).await;
-    assert_eq!(bought.status, 303, "{bought:?}");
-    set_price(&stage, 1200).await;
-    assert_eq!(browser.orders(TWO_COPIES, &lost, &[]).await.header("location"), bought.header("location"));
-    assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
 }
 
 #[actix_web::test]
@@ -108,15 +76,9 @@ async fn a_gift_has_a_customer_and_is_given_when_its_order_exists() {
     let checkout = pressed.header("location");
     let (early, late) = (first.opens(checkout).await, second.opens(checkout).await);
     assert!(!second.opens(&list).await.body.contains("Already taken"), "the checkout takes nothing");
-    set_price(&stage, 1100).await;
-    let dearer = first.orders(checkout, &early, &[]).await;
-    assert_eq!((dearer.status, stage.world.orders()), (409, 0), "{dearer:?}");
-    let given = first.orders(checkout, &dearer, &[]).await;
+    let given = first.orders(checkout, &early, &[]).await;
     assert!(first.follows(&given).await.body.contains("Ann Lee"));
-    set_price(&stage, 1200).await;
-    assert_eq!(first.orders(checkout, &dearer, &[]).await.header("location"), given.header("location"));
     assert!(given.header("location").starts_with(first.follows(&pressed).await.header("location")));
-    let late = second.orders(checkout, &late, &[]).await;
     for refused in [second.orders(checkout, &late, &[]).await, second.opens(checkout).await] {
         assert!(refused.status == 409 && refused.body.contains("Someone is already giving this book"), "{refused:?}");
     }

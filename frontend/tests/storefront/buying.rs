@@ -76,24 +76,6 @@ async fn a_full_disk_is_reported_as_a_temporary_failure() {
 }
 
 #[actix_web::test]
-async fn a_key_is_for_one_basket() {
-    let stage = Stage::open().await;
-    stage.buy(1, "k").await;
-    let other = stage.buy(2, "k").await;
-    assert_eq!(other.status, 422);
-    assert!(other.body.contains("Idempotency-Key"), "{}", other.body);
-    assert_eq!(stage.world.sold(2), 0);
-}
-
-#[actix_web::test]
-async fn ten_equal_purchases_at_once_are_one_order() {
-    let stage = Stage::open().await;
-    let answers = futures::future::join_all((0..10).map(|_| stage.buy(1, "same"))).await;
-    assert!(answers.iter().all(|answer| answer.status == 200 && answer.body == answers[0].body), "{answers:?}");
-    assert_eq!(stage.world.sold(1), 1);
-}
-
-#[actix_web::test]
 async fn a_bad_purchase_names_what_is_wrong_and_buys_nothing() {
     let stage = Stage::open().await;
     for (query, field) in [

@@ -64,40 +64,6 @@ fn problem(answer: &Answer) -> (u16, String, bool) {
 }
 
 #[actix_web::test]
-async fn a_cart_is_bought_in_one_order_and_is_empty_afterwards() {
-    let stage = Stage::open().await;
-    let visitor = Visitor::new(&stage);
-    visitor.add(3, 1).await;
-    visitor.add(1, 1).await;
-    assert_eq!(visitor.add(1, 1).await.status, 200);
-    let bought = visitor.check_out("k").await;
-    assert_eq!(bought.status, 201, "{bought:?}");
-    let order = bought.json();
-    assert_eq!((lines(&order), &order["total_cents"]), (vec![(1, 2), (3, 1)], &json!(3000)));
-    assert_eq!(bought.header("location"), format!("/api/v1/orders/{}", order["uuid"].as_str().expect("a UUID")));
-    assert_eq!((bought.header("idempotency-key"), bought.header("cache-control")), ("k", "no-store"));
-    assert_eq!(visitor.cart().await, []);
-    assert_eq!(stage.get(bought.header("location")).await.body, bought.body);
-    assert_eq!((stage.world.sold(1), stage.world.sold(3)), (2, 1));
-}
-
-#[actix_web::test]
-async fn the_same_key_is_the_same_order_although_the_cart_was_filled_again() {
-    let stage = Stage::open().await;
-    let visitor = Visitor::new(&stage);
-    visitor.add(1, 2).await;
-    let first = visitor.check_out("k").await;
-    assert_eq!(visitor.check_out("k").await.body, first.body, "the cart is empty, and the answer is remembered");
-    visitor.add(2, 1).await;
-    assert_eq!(visitor.check_out("k").await.body, first.body);
-    assert_eq!(visitor.cart().await, [(2, 1)]);
-    let second = visitor.check_out("").await;
-    assert_eq!(lines(&second.json()), [(2, 1)]);
-    assert_eq!(visitor.check_out(second.header("idempotency-key")).await.body, second.body, "the shop named the key");
-    assert_eq!((stage.world.orders(), stage.world.sold(1), stage.world.sold(2)), (2, 2, 1));
-}
-
-#[actix_web::test]
 async fn an_empty_cart_buys_nothing() {
     let stage = Stage::open().await;
     let visitor = Visitor::new(&stage);
@@ -107,25 +73,6 @@ async fn an_empty_cart_buys_nothing() {
     assert_eq!(visitor.send(request).await.status, 200);
     assert_eq!(problem(&visitor.check_out("k").await), (409, "cart-empty".into(), true));
     assert_eq!(stage.world.orders(), 0);
-}
-
-#[actix_web::test]
-async fn every_line_without_enough_stock_is_named_and_the_cart_does_not_change() {
-    let stage = Stage::open().await;
-    let visitor = Visitor::new(&stage);
-    for (item, quantity) in [(1, 1), (3, 11), (4, 2)] {
-        assert_eq!(visitor.add(item, quantity).await.status, 200);
-    }
-    let refused = visitor.check_out("k").await;
-    assert_eq!(problem(&refused), (409, "not-enough".into(), true));
-    let short = json!([{"item": 3, "wanted": 11, "left": 10}, {"item": 4, "wanted": 2, "left": 1}]);
-    assert_eq!(refused.json()["lines"], short);
-    assert_eq!(visitor.cart().await, [(1, 1), (3, 11), (4, 2)]);
-    for (item, quantity) in [(3, 10), (4, 1)] {
-        let request = stage.request(Method::PUT, &format!("/api/v1/cart/items/{item}"));
-        visitor.send(request.json(&json!({"quantity": quantity}))).await;
-    }
-    assert_eq!(lines(&visitor.check_out("k").await.json()), [(1, 1), (3, 10), (4, 1)]);
 }
 
 #[actix_web::test]

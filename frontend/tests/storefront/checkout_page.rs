@@ -1,12 +1,12 @@
 //! The checkout in a browser without JavaScript, from the book's page to the receipt.
 
 use crate::browser::Browser;
+use crate::buy_now::TWO_COPIES;
 use crate::cart_pages::quantities;
 use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage, set_price};
 use domain::sale::Refused;
 use domain::{ItemId, Quantity, Shortfall};
-use futures::future::join_all;
 use reqwest::Method;
 
 /// Sends the form of the cart's checkout.
@@ -24,7 +24,7 @@ async fn a_guest_without_javascript_buys_a_book_and_finds_the_receipt_again() {
     let cart = guest.puts_in(3, 2).await;
     assert!(cart.body.contains("name=\"next\" value=\"/checkout\""));
     let checkout = guest.opens("/checkout").await;
-    for words in ["Place order (€30.00 to pay)", "No account needed", "sign-in?next=%2Fcheckout"] {
+    for words in ["Place order (€30.00 to pay)", "No account needed", "value=\"sign-in\""] {
         assert!(checkout.body.contains(words), "{words}: {}", checkout.body);
     }
     let bought = presses(&mut guest, &checkout).await;
@@ -76,27 +76,6 @@ async fn a_guest_finds_the_order_by_its_number_in_any_browser() {
 }
 
 #[actix_web::test]
-async fn pressing_the_button_repeatedly_makes_one_order_even_if_the_cart_has_changed() {
-    let stage = Stage::open().await;
-    let mut browser = Browser::new(&stage);
-    browser.puts_in(1, 2).await;
-    let page = browser.opens("/checkout").await;
-    let cookie = browser.cookie.clone();
-    let press = async || {
-        let mut same = Browser::with_cookie(&stage, &cookie);
-        presses(&mut same, &page).await
-    };
-    let answers = join_all((0..10).map(|_| press())).await;
-    let to = answers[0].header("location").to_owned();
-    assert!(to.starts_with("/orders/"), "{:?}", answers[0]);
-    assert!(answers.iter().all(|answer| answer.status == 303 && answer.header("location") == to), "{answers:?}");
-    assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
-    browser.puts_in(1, 2).await;
-    assert_eq!(presses(&mut browser, &page).await.header("location"), to, "an old page leads to its order");
-    assert_eq!((stage.world.orders(), quantities(&browser.opens("/cart").await)), (1, vec![(1, 2)]));
-}
-
-#[actix_web::test]
 async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_bought() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
@@ -113,7 +92,7 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
     for words in [
         "<title>Please check the details",
         "We don’t have enough copies of 2 books, so we haven’t placed your order",
-        "tabindex=\"-1\" autofocus aria-labelledby=\"trouble\"",
+        "role=\"alert\" tabindex=\"-1\" autofocus aria-labelledby=\"trouble\"",
         "href=\"#mend-1\"",
         "Only 2 left, but you’ve chosen 3",
         "id=\"mend-1\" formnovalidate name=\"mend\" value=\"1 2\"",
@@ -138,21 +117,22 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
 }
 
 #[actix_web::test]
-async fn a_price_that_changed_since_the_page_was_seen_is_shown_before_it_is_paid() {
+async fn the_old_and_the_new_price_are_named() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     browser.puts_in(1, 2).await;
-    let page = browser.opens("/checkout").await;
+    let (basket, buy_now) = (browser.opens("/checkout").await, browser.opens(TWO_COPIES).await);
     set_price(&stage, 1100).await;
-    let refused = presses(&mut browser, &page).await;
-    assert_eq!((refused.status, stage.world.orders()), (409, 0), "{refused:?}");
-    for words in
-        ["The price has changed, so we haven’t placed your order", "Your basket cost €20.00", "now costs €22.00"]
-    {
-        assert!(refused.body.contains(words), "{words}: {}", refused.body);
+    for (path, page, old, new) in [
+        ("/checkout", basket, "Your basket cost €20.00", "now costs €22.00"),
+        (TWO_COPIES, buy_now, "cost €10.00</a> when you last looked", "but now costs €11.00."),
+    ] {
+        let refused = browser.orders(path, &page, &[]).await;
+        assert_eq!(refused.field("key") == page.field("key"), path == TWO_COPIES, "only a single book keeps its key");
+        for words in ["The price has changed, so we haven’t placed your order", old, new, "(€22.00 to pay)"] {
+            assert!(refused.body.contains(words), "{words}: {}", refused.body);
+        }
     }
-    assert_eq!(presses(&mut browser, &refused).await.status, 303);
-    assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
 }
 
 #[actix_web::test]
@@ -195,25 +175,30 @@ async fn cart_changed_in_another_tab_is_shown_before_purchase() {
 
 #[actix_web::test]
 async fn retry_finds_the_order_even_after_a_price_change() {
-    let stage = Stage::open().await;
-    let mut browser = Browser::new(&stage);
-    browser.puts_in(1, 2).await;
-    let page = browser.opens("/checkout").await;
-    for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
+    for path in ["/checkout", TWO_COPIES] {
+        let stage = Stage::open().await;
+        let mut browser = Browser::new(&stage);
+        browser.puts_in(1, 2).await;
+        let page = browser.opens(path).await;
+        for name in ["orderA", "orderB"] {
+            stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
+        }
+        let lost = browser.orders(path, &page, &[]).await;
+        assert_eq!((lost.status, lost.header("retry-after")), (503, "1"), "{lost:?}");
+        let action = format!("action=\"{}\"", path.replace('&', "&#38;"));
+        for words in ["your order won’t be placed twice", &action, "value=\"Ann Lee\""] {
+            assert!(lost.body.contains(words), "{words}: {}", lost.body);
+        }
+        assert_eq!((lost.field("key"), lost.field("token")), (page.field("key"), page.field("token")));
+        for name in ["orderA", "orderB"] {
+            stage.world.set_mood(name, ReplicaBehaviour::Well);
+            stage.until(name, "ready").await;
+        }
+        set_price(&stage, 1100).await;
+        let again = browser.orders(path, &lost, &[]).await;
+        assert!(browser.follows(&again).await.body.contains("Order O7"));
+        assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
     }
-    let lost = presses(&mut browser, &page).await;
-    assert_eq!((lost.status, lost.header("retry-after")), (503, "1"), "{lost:?}");
-    assert!(lost.body.contains("your order won’t be placed twice"), "{}", lost.body);
-    assert_eq!((lost.field("key"), lost.field("token")), (page.field("key"), page.field("token")));
-    for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, ReplicaBehaviour::Well);
-        stage.until(name, "ready").await;
-    }
-    set_price(&stage, 1100).await;
-    let again = presses(&mut browser, &lost).await;
-    assert!(browser.follows(&again).await.body.contains("Order O7"));
-    assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
 }
 
 #[actix_web::test]

@@ -45,6 +45,8 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     for field in ["email", "street", "postal_code", "city"] {
         assert!(incomplete.body.contains(&format!("<a href=\"#{field}\">")), "{field}: {}", incomplete.body);
     }
+    let nowhere = guest.orders("/checkout", &incomplete, &[&ADA[..], &[("country", "FR")]].concat()).await;
+    assert!(nowhere.body.contains("Sorry, we don’t deliver to this country"), "{nowhere:?}");
     let bought = guest.orders("/checkout", &incomplete, &ADA).await;
     let receipt = guest.follows(&bought).await;
     for words in ["Kurfürstendamm 1<br/>10719 Berlin", "€3.90", "€23.90", "Includes 7% VAT", "€1.56"] {
@@ -84,47 +86,6 @@ async fn no_order_is_priced_without_the_stored_settings_and_staff_can_correct_th
     let page = guest.opens("/checkout").await;
     let bought = guest.orders("/checkout", &page, &[]).await;
     assert!(guest.follows(&bought).await.body.contains("Includes 7% VAT"));
-}
-
-#[actix_web::test]
-async fn a_delivery_cost_that_the_page_did_not_show_is_not_charged() {
-    let stage = Stage::open().await;
-    let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
-    sets(&mut operator, &stage, &[("delivery", "DE 3.90")]).await;
-    guest.puts_in(1, 2).await;
-    let page = guest.opens("/checkout").await;
-    sets(&mut operator, &stage, &[("delivery", "DE 4.90")]).await;
-    let refused = guest.orders("/checkout", &page, &ADA).await;
-    assert!(refused.status == 409 && refused.body.contains("€24.90"), "{refused:?}");
-    let france = ADA.map(|(name, value)| (name, if name == "country" { "FR" } else { value }));
-    let nowhere = guest.orders("/checkout", &refused, &france).await;
-    assert!(nowhere.body.contains("Sorry, we don’t deliver to this country"), "{nowhere:?}");
-    assert_eq!(stage.world.orders(), 0);
-    let confirmed = [&ADA[..], &[("amount", "2490")]].concat();
-    assert_eq!(guest.orders("/checkout", &refused, &confirmed).await.status, 303);
-}
-
-#[actix_web::test]
-async fn a_program_orders_a_cart_for_a_customer() {
-    let stage = Stage::open().await;
-    let (mut operator, mut program) = (Browser::new(&stage), Browser::new(&stage));
-    sets(&mut operator, &stage, &[("delivery", "DE 3.90"), ("name", "Lantern & Quay")]).await;
-    let shop = stage.get("/api/v1/shop").await.json();
-    assert_eq!((&shop["name"], &shop["delivery"][0]["price_cents"]), (&json!("Lantern & Quay"), &json!(390)));
-    program.puts_in(1, 1).await;
-    let customer = |country: &str| {
-        let address = json!({"street": "x", "postal_code": "1", "city": "y", "country": country});
-        json!({"customer": {"name": "Ada", "email": "ada@example.org", "address": address}})
-    };
-    let buys = async |program: &Browser<'_>, body| {
-        let request = stage.request(Method::POST, "/api/v1/cart/checkout").header("Cookie", &program.cookie);
-        Stage::send(request.header("Idempotency-Key", "k").json(&body)).await
-    };
-    let refused = buys(&program, customer("FR")).await;
-    assert_eq!((refused.status, &refused.json()["type"]), (409, &json!("no-delivery")), "{refused:?}");
-    let order = buys(&program, customer("DE")).await;
-    assert_eq!((order.status, &order.json()["customer"]["name"]), (201, &json!("Ada")), "{order:?}");
-    assert_eq!(order.json()["total_cents"], json!(1390));
 }
 
 #[actix_web::test]
@@ -176,6 +137,7 @@ async fn the_shop_has_its_own_name_address_and_pages() {
     let imprint = "# Who we are\nAda <b>Lovelace</b>\n\nBerlin";
     sets(&mut operator, &stage, &[("name", "Lantern & Quay"), ("address", "Main St 1\nBerlin"), ("imprint", imprint)])
         .await;
+    assert_eq!(stage.get("/api/v1/shop").await.json()["name"], "Lantern & Quay");
     let home = guest.opens("/").await;
     for words in ["<span>Lantern &#38; Quay</span>", "Main St 1<br/>Berlin", "href=\"/shop/imprint\">Legal notice</a>"]
     {

@@ -4,21 +4,21 @@ mod carts;
 mod retirement;
 mod search;
 
-pub(crate) use carts::{Held, cart, merged};
+pub(crate) use carts::{Held, merged};
 
-use actix_web::web::{Data, Json, Path, Query, ServiceConfig};
-use actix_web::{HttpResponse, web};
-use domain::customer::Terms;
+use actix_web::web::{Data, ServiceConfig};
 use domain::item::TopicCount;
-use domain::order::{ListPosition, Order, OrderState, OrdersOf, Outcome, Purchase, Receipt};
+use domain::order::{ListPosition, Order, OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{Line, Refused, SaleRef, SoldLine};
 use domain::{ItemId, ItemState, Money, OrderId, OrderNumber, Part, Problem, ProblemKind, Register, Shortfall, Stamp};
 use journal::ActorId;
+use order_rules::calls::{Buy, BuyPatiently, ListOwnOrders, ReadCustomer, ReadReceipt};
 use parking_lot::Mutex;
-use serde::Deserialize;
-use serve::{Insider, Refusal};
+use serve::{CallResult, RawResponse, Refusal, endpoint, handle};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicUsize;
+use wire::call::Blob;
+use wire::calls::{CountSamples, FindBooks, ListBooks, ListNewest, ListRelated, ListTopics, ReadHolders, ReadItems};
 
 /// The only actor of this shop.
 fn actor() -> ActorId {
@@ -72,8 +72,6 @@ pub(crate) struct World {
     pub(crate) alone: Mutex<BTreeSet<ItemId>>,
     /// All received purchases: the replica's name and the order.
     pub(crate) purchases: Mutex<Vec<(String, OrderId)>>,
-    /// The terms in all received purchases.
-    pub(crate) terms: Mutex<Vec<Option<Box<Terms>>>>,
     /// All books that were requested from a catalog, with the catalog's name.
     pub(crate) reads: Mutex<Vec<(String, ItemId)>>,
     /// All objects that were requested from a cart replica.
@@ -103,7 +101,6 @@ impl World {
             refusals: Mutex::default(),
             alone: Mutex::default(),
             purchases: Mutex::default(),
-            terms: Mutex::default(),
             reads: Mutex::default(),
             object_reads: Mutex::default(),
             holders: Mutex::default(),
@@ -226,14 +223,14 @@ struct Replica {
 
 impl Replica {
     /// Sends the answer, or fails in the way that the replica was told.
-    async fn answer(&self, body: HttpResponse) -> HttpResponse {
+    async fn answer<T>(&self, response: T) -> Result<T, Refusal> {
         match self.world.behaviour(&self.name) {
-            ReplicaBehaviour::Well | ReplicaBehaviour::Lags | ReplicaBehaviour::Builds | ReplicaBehaviour::Full => body,
+            ReplicaBehaviour::Well | ReplicaBehaviour::Lags | ReplicaBehaviour::Builds | ReplicaBehaviour::Full => {
+                Ok(response)
+            }
             ReplicaBehaviour::DiesMidway => panic!("told to die midway"),
             ReplicaBehaviour::Silent => std::future::pending().await,
-            ReplicaBehaviour::Refuses => {
-                HttpResponse::ServiceUnavailable().json(Problem::definite(ProblemKind::NotNow, "told to refuse"))
-            }
+            ReplicaBehaviour::Refuses => Err(Problem::definite(ProblemKind::NotNow, "told to refuse").into()),
         }
     }
 
@@ -246,122 +243,82 @@ impl Replica {
     }
 }
 
-fn json(value: &impl serde::Serialize) -> HttpResponse {
-    HttpResponse::Ok().json(value)
-}
-
-/// Registers the routes of a catalog.
-pub(crate) fn catalog(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
-    let (name, world) = (name.to_owned(), world.clone());
+/// Returns the routes of a replica. Each fake serves the calls of all tiers.
+pub(crate) fn routes(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
+    let replica = Data::new(Replica { name: name.to_owned(), world: world.clone() });
     move |config| {
-        config
-            .app_data(Data::new(Replica { name: name.clone(), world: world.clone() }))
-            .route("/internal/items/read", web::post().to(read))
-            .route("/internal/topics", web::get().to(topics))
-            .route("/internal/books", web::get().to(books))
-            .route("/internal/books/samples", web::get().to(samples))
-            .route("/internal/newest", web::get().to(newest))
-            .route("/internal/related", web::get().to(related))
-            .route("/internal/items/{id}/holders", web::get().to(holders))
-            .route("/internal/find", web::get().to(find))
-            .route("/internal/search", web::post().to(search::search))
-            .route("/internal/retire", web::post().to(retirement::retire));
+        let lists = [handle(topics), handle(books), handle(newest), handle(related), handle(find)];
+        let catalog =
+            [handle(read), handle(samples), handle(holders), handle(search::search), handle(retirement::retire)];
+        let order = [handle(buy), handle(buy_patiently), handle(of_buyer), handle(find_order), handle(customer)];
+        let endpoints = [lists, catalog, order].into_iter().flatten().chain(carts::endpoints()).collect();
+        endpoint::register(config.app_data(replica.clone()), endpoints, |resource| resource);
     }
 }
 
-async fn read(replica: Data<Replica>, _: Insider, ids: Json<Vec<ItemId>>) -> HttpResponse {
+async fn read(replica: Data<Replica>, ReadItems(ids): ReadItems) -> CallResult<ReadItems> {
     let reads = ids.iter().map(|id| (replica.name.clone(), *id));
     replica.world.reads.lock().extend(reads);
     let books = replica.world.shown(&replica.name);
-    replica.answer(json(&ids.iter().map(|id| books.get(id)).collect::<Vec<_>>())).await
+    replica.answer(ids.iter().map(|id| books.get(id).cloned()).collect()).await
 }
 
 /// A fake shop is one that somebody tries out.
-async fn samples(replica: Data<Replica>, _: Insider) -> HttpResponse {
-    replica.answer(json(&wire::item::SampleCounts { on_sale: 4, archived: 0 })).await
+async fn samples(replica: Data<Replica>, _: CountSamples) -> CallResult<CountSamples> {
+    replica.answer(wire::item::SampleCounts { on_sale: 4, archived: 0 }).await
 }
 
-async fn topics(replica: Data<Replica>, _: Insider) -> HttpResponse {
+async fn topics(replica: Data<Replica>, _: ListTopics) -> CallResult<ListTopics> {
     let mut counts = BTreeMap::<String, u64>::new();
     for book in replica.world.shown(&replica.name).into_values() {
         *counts.entry(book.topic.value).or_default() += 1;
     }
-    let counts: Vec<_> = counts.into_iter().map(|(topic, titles)| TopicCount { topic, titles }).collect();
-    replica.answer(json(&counts)).await
+    replica.answer(counts.into_iter().map(|(topic, titles)| TopicCount { topic, titles }).collect()).await
 }
 
-#[derive(Deserialize)]
-struct FakeBooksQuery {
-    topic: Option<String>,
-    #[serde(default)]
-    below: bool,
-    item: Option<ItemId>,
-    #[serde(default)]
-    q: String,
-    after: Option<ItemId>,
-    limit: Option<usize>,
-}
-
-async fn listed(replica: &Replica, query: &FakeBooksQuery, matches: impl Fn(&ItemState) -> bool) -> HttpResponse {
+async fn listed(
+    replica: &Replica,
+    (after, limit): (Option<ItemId>, usize),
+    matches: impl Fn(&ItemState) -> bool,
+) -> Result<Vec<ItemState>, Refusal> {
     let books = replica.world.shown(&replica.name).into_values();
-    let after = books.filter(|book| query.after.is_none_or(|after| book.id > after) && matches(book));
-    let found: Vec<_> = after.take(query.limit.unwrap_or(usize::MAX)).collect();
-    replica.answer(json(&found)).await
+    replica.answer(books.filter(|book| Some(book.id) > after && matches(book)).take(limit).collect()).await
 }
 
-async fn books(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery>) -> HttpResponse {
-    let within = |topic: &String, of: &str| of == topic || query.below && domain::topic::child(topic, of).is_some();
-    listed(&replica, &query, |book| query.topic.as_ref().is_none_or(|topic| within(topic, &book.topic.value))).await
+async fn books(replica: Data<Replica>, ListBooks { topic, below, after, limit }: ListBooks) -> CallResult<ListBooks> {
+    let within = |topic: &String, of: &str| of == topic || below && domain::topic::child(topic, of).is_some();
+    listed(&replica, (after, limit), |book| topic.as_ref().is_none_or(|topic| within(topic, &book.topic.value))).await
 }
 
 /// Returns the other books of the same topic.
-async fn related(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery>) -> HttpResponse {
-    let books = replica.world.shown(&replica.name);
-    let of = query.item.and_then(|item| books.get(&item)).map(|book| (book.id, book.topic.value.clone()));
-    listed(&replica, &query, |book| of.as_ref().is_some_and(|(id, topic)| book.id != *id && book.topic.value == *topic))
-        .await
+async fn related(replica: Data<Replica>, ListRelated { item, limit }: ListRelated) -> CallResult<ListRelated> {
+    let topic = replica.world.shown(&replica.name).remove(&item).map(|book| book.topic.value);
+    listed(&replica, (None, limit), |book| book.id != item && topic.as_ref() == Some(&book.topic.value)).await
 }
 
 /// Returns the holders that the test has set.
-async fn holders(replica: Data<Replica>, _: Insider, item: Path<ItemId>) -> HttpResponse {
-    let holders = replica.world.holders.lock().get(&item).cloned().unwrap_or_default();
-    replica.answer(json(&holders)).await
+async fn holders(replica: Data<Replica>, ReadHolders { id }: ReadHolders) -> CallResult<ReadHolders> {
+    let holders = replica.world.holders.lock().get(&id).cloned().unwrap_or_default();
+    replica.answer(holders).await
 }
 
-async fn find(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery>) -> HttpResponse {
+async fn find(replica: Data<Replica>, FindBooks { q, after, limit }: FindBooks) -> CallResult<FindBooks> {
     let text = |book: &ItemState| format!("{} {}", book.title.value, book.authors.value).to_lowercase();
-    let words: Vec<String> = query.q.split_whitespace().map(str::to_lowercase).collect();
-    listed(&replica, &query, |book| words.iter().all(|word| text(book).contains(word))).await
+    let words: Vec<String> = q.split_whitespace().map(str::to_lowercase).collect();
+    listed(&replica, (after, limit), |book| words.iter().all(|word| text(book).contains(word))).await
 }
 
-async fn newest(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery>) -> HttpResponse {
-    let books = replica.world.shown(&replica.name);
-    let found: Vec<_> = books.into_values().rev().take(query.limit.unwrap_or(usize::MAX)).collect();
-    replica.answer(json(&found)).await
+async fn newest(replica: Data<Replica>, ListNewest { limit }: ListNewest) -> CallResult<ListNewest> {
+    replica.answer(replica.world.shown(&replica.name).into_values().rev().take(limit).collect()).await
 }
 
-/// Registers the routes of an order replica.
-pub(crate) fn order(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
-    let (name, world) = (name.to_owned(), world.clone());
-    move |config| {
-        config
-            .app_data(Data::new(Replica { name: name.clone(), world: world.clone() }))
-            .route("/internal/orders", web::post().to(buy))
-            .route("/internal/orders/alone", web::post().to(buy_patiently))
-            .route("/internal/orders/of", web::post().to(of_buyer))
-            .route("/internal/orders/{id}", web::get().to(find_order))
-            .route("/internal/customers/{id}", web::get().to(customer));
-    }
-}
-
-async fn buy(replica: Data<Replica>, _: Insider, purchases: Json<Vec<Purchase>>) -> HttpResponse {
+async fn buy(replica: Data<Replica>, Buy(purchases): Buy) -> CallResult<Buy> {
     let world = &replica.world;
     let noted = purchases.iter().map(|purchase| (replica.name.clone(), purchase.order));
     world.purchases.lock().extend(noted);
-    world.terms.lock().extend(purchases.iter().map(|purchase| purchase.terms.clone()));
     // A replica that refuses does nothing. One that dies midway has bought.
     if world.behaviour(&replica.name) == ReplicaBehaviour::Refuses {
-        return replica.answer(HttpResponse::Ok().finish()).await;
+        return replica.answer(Vec::new()).await;
     }
     let outcome = |purchase: &Purchase| -> Outcome {
         let item = purchase.basket.first();
@@ -373,35 +330,31 @@ async fn buy(replica: Data<Replica>, _: Insider, purchases: Json<Vec<Purchase>>)
         }
         world.sell(purchase)
     };
-    let outcomes: Vec<Outcome> = purchases.iter().map(outcome).collect();
-    replica.answer(json(&outcomes)).await
+    replica.answer(purchases.iter().map(outcome).collect()).await
 }
 
-async fn buy_patiently(replica: Data<Replica>, _: Insider, purchase: Json<Purchase>) -> HttpResponse {
-    let outcome = replica.world.sell(&purchase);
-    replica.answer(json(&outcome)).await
+async fn buy_patiently(replica: Data<Replica>, BuyPatiently(purchase): BuyPatiently) -> CallResult<BuyPatiently> {
+    replica.answer(replica.world.sell(&purchase)).await
 }
 
-async fn of_buyer(replica: Data<Replica>, _: Insider, query: Json<OrdersOf>) -> HttpResponse {
+async fn of_buyer(replica: Data<Replica>, ListOwnOrders(query): ListOwnOrders) -> CallResult<ListOwnOrders> {
     let mut listed: Vec<Receipt> = replica.world.orders.lock().values().cloned().collect();
     let place = |receipt: &Receipt| ListPosition::from_order(&receipt.order);
     listed
         .retain(|receipt| receipt.order.buyer == query.buyer && query.after.is_none_or(|after| place(receipt) < after));
     listed.sort_by_key(|receipt| std::cmp::Reverse(place(receipt)));
     listed.truncate(query.limit as usize);
-    replica.answer(json(&listed)).await
+    replica.answer(listed).await
 }
 
-async fn customer(replica: Data<Replica>, _: Insider, id: Path<String>) -> HttpResponse {
-    match replica.world.customers.lock().get(&*id) {
-        Some(sealed) => HttpResponse::Ok().body(sealed.clone()),
-        None => HttpResponse::NotFound().json(Problem::definite(ProblemKind::NoSuchCustomer, "no such customer")),
-    }
+async fn customer(replica: Data<Replica>, ReadCustomer { id }: ReadCustomer) -> Result<RawResponse<Blob>, Refusal> {
+    let sealed = replica.world.customers.lock().get(&id.to_string()).cloned();
+    Ok(RawResponse::from_bytes(sealed.ok_or(Problem::definite(ProblemKind::NoSuchCustomer, "no such customer"))?))
 }
 
-async fn find_order(replica: Data<Replica>, _: Insider, id: Path<String>) -> Result<HttpResponse, Refusal> {
+async fn find_order(replica: Data<Replica>, ReadReceipt { id }: ReadReceipt) -> CallResult<ReadReceipt> {
     let unknown = || Problem::definite(ProblemKind::NoSuchOrder, "no such order");
     let is_named = |receipt: &&Receipt| [receipt.order.id.to_string(), receipt.order.number.to_string()].contains(&id);
     let found = replica.world.orders.lock().values().find(is_named).cloned().ok_or_else(unknown)?;
-    Ok(replica.answer(json(&found)).await)
+    replica.answer(found).await
 }

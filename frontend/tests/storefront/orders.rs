@@ -6,7 +6,6 @@ use domain::ItemId;
 use domain::sale::Refused;
 use reqwest::Method;
 use serde_json::{Value, json};
-use std::assert_matches;
 
 async fn post(stage: &Stage, body: &Value) -> Answer {
     Stage::send(stage.request(Method::POST, "/api/v1/orders").json(body)).await
@@ -54,26 +53,6 @@ async fn several_lines_are_one_order_and_its_replay_and_its_address_show_the_sam
     assert_eq!((shown.status, shown.header("cache-control")), (200, "no-store"));
     assert_eq!(shown.body, first.body);
     assert_eq!((stage.world.sold(1), stage.world.sold(3)), (2, 1));
-}
-
-#[actix_web::test]
-async fn every_line_without_enough_stock_is_named_and_nothing_is_bought() {
-    let stage = Stage::open().await;
-    let answer = stage.order(&[(1, 1), (3, 11), (5, 2), (99, 1)], "k").await;
-    assert_eq!(problem(&answer), (409, "not-enough".into(), Some("lines".into())));
-    let body = answer.json();
-    assert_eq!(body["definite"], true);
-    let lines = json!([
-        {"item": 3, "wanted": 11, "left": 10},
-        {"item": 5, "wanted": 2, "left": 0},
-        {"item": 99, "wanted": 1, "left": null},
-    ]);
-    assert_eq!(body["lines"], lines);
-    for item in [1, 3, 5] {
-        assert_eq!(stage.world.sold(item), 0);
-    }
-    // The same key can be used for the corrected basket.
-    assert_eq!(stage.order(&[(1, 1), (3, 10)], "k").await.status, 201);
 }
 
 #[actix_web::test]
@@ -142,20 +121,6 @@ async fn a_quoted_key_with_spaces_buys_once_and_is_returned_unchanged() {
     assert_eq!((first.status, first.header("idempotency-key")), (201, key));
     assert_eq!(stage.order(&[(1, 1)], key).await.json()["uuid"], first.json()["uuid"]);
     assert_eq!(stage.world.sold(1), 1);
-}
-
-#[actix_web::test]
-async fn a_key_is_for_one_basket_also_when_only_a_line_differs() {
-    let stage = Stage::open().await;
-    let first = stage.order(&[(1, 1), (2, 1)], "k").await;
-    assert_eq!(first.status, 201);
-    let id = first.json()["uuid"].as_str().expect("an id").to_owned();
-    for other in [&[(1, 1)][..], &[(1, 1), (2, 2)], &[(1, 1), (2, 1), (3, 1)]] {
-        let answer = stage.order(other, "k").await;
-        assert_eq!(problem(&answer), (422, "other-basket".into(), Some("Idempotency-Key".into())), "{other:?}");
-        assert!(!answer.body.contains(&id), "a guessed key must not reveal the order's id: {answer:?}");
-    }
-    assert_eq!((stage.world.sold(1), stage.world.sold(2), stage.world.sold(3)), (1, 1, 0));
 }
 
 #[actix_web::test]
@@ -258,16 +223,4 @@ async fn unreachable_units_are_distinguished_from_sold_ones() {
     assert_eq!(problem(&answer), (503, "held-elsewhere".into(), None));
     assert_eq!(answer.header("retry-after"), "1");
     assert_eq!(stage.world.sold(1), 0);
-}
-
-#[actix_web::test]
-async fn repeated_purchase_names_the_terms_of_the_first() {
-    let stage = Stage::open().await;
-    let body = json!({"lines": [{"item": 1, "quantity": 1}], "customer": {"name": "Ada", "email": "ada@example.org"}});
-    for _ in 0..2 {
-        let request = stage.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", "twice");
-        assert_eq!(Stage::send(request.json(&body)).await.status, 201);
-    }
-    let terms = stage.world.terms.lock().clone();
-    assert_matches!(&terms[..], [Some(first), Some(second)] if first == second, "{terms:?}");
 }

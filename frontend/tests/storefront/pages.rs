@@ -102,16 +102,6 @@ async fn an_order_is_found_by_its_secret_link_alone() {
 }
 
 #[actix_web::test]
-async fn second_buyer_of_the_last_copy_sees_sold_out() {
-    let stage = Stage::open().await;
-    let (mut quick, mut slow) = (Browser::new(&stage), Browser::new(&stage));
-    let page = slow.opens("/checkout?book=4").await;
-    quick.buys(4).await;
-    let late = slow.orders("/checkout?book=4", &page, &[]).await;
-    assert!(late.status == 409 && late.body.contains("Sold out") && late.body.contains("role=\"alert\""), "{late:?}");
-}
-
-#[actix_web::test]
 async fn a_hostile_title_is_text_on_every_page() {
     let title = "</title><script>alert('x')</script>\"><img src=x onerror=1> \u{202e}שלום";
     let mut all = books();

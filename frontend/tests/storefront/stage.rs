@@ -141,14 +141,8 @@ impl Stage {
         let secrets = Secrets::open(dir.path()).expect("a new cluster");
         let world = Data::new(World::new(books));
         let mut replicas = BTreeMap::new();
-        for name in ["catalogA", "catalogB"] {
-            replicas.insert(name.to_owned(), start(member(name), &secrets, fakes::catalog(name, &world)));
-        }
-        for name in ["orderA", "orderB"] {
-            replicas.insert(name.to_owned(), start(member(name), &secrets, fakes::order(name, &world)));
-        }
-        for name in ["cartA", "cartB", "cartC"] {
-            replicas.insert(name.to_owned(), start(member(name), &secrets, fakes::cart(name, &world)));
+        for name in ["catalogA", "catalogB", "orderA", "orderB", "cartA", "cartB", "cartC"] {
+            replicas.insert(name.to_owned(), start(member(name), &secrets, fakes::routes(name, &world)));
         }
         let of = |prefix: &str| {
             replicas
@@ -212,14 +206,7 @@ impl Stage {
     /// Starts a stopped replica again, at the same address.
     pub(crate) fn restart(&mut self, name: &str) {
         let member = self.replicas[name].member.clone();
-        let running = if name.starts_with("catalog") {
-            start(member, &self.secrets, fakes::catalog(name, &self.world))
-        } else if name.starts_with("cart") {
-            start(member, &self.secrets, fakes::cart(name, &self.world))
-        } else {
-            start(member, &self.secrets, fakes::order(name, &self.world))
-        };
-        self.replicas.insert(name.into(), running);
+        self.replicas.insert(name.into(), start(member, &self.secrets, fakes::routes(name, &self.world)));
     }
 
     /// Waits until the frontend reports this state of a replica: `ready`, `down`.

@@ -54,7 +54,7 @@ pub struct Retry {
     /// The address of the form.
     pub action: String,
     /// The hidden fields of the form.
-    pub fields: Vec<(&'static str, String)>,
+    pub fields: Vec<(String, String)>,
     /// Why a retry is safe.
     pub hint: RetrySafety,
 }

@@ -198,8 +198,7 @@ impl<'a> Visitor<'a> {
             Entrance::OrdersApi => return None,
             Entrance::CartApi => {
                 for id in ids {
-                    let line = json!({"item": id, "quantity": copies});
-                    self.client.send(self.post("/api/v1/cart/items").json(&line)).await.has_status(200);
+                    self.client.adds_to_cart(id, copies).await;
                 }
                 return None;
             }

@@ -27,6 +27,10 @@ async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromiu
     let browser = driver.browser().await;
     browser.opens(&format!("{}{CHECKOUT}", proxy.url())).await;
     browser.wait_for_script().await;
+    // The proxy is to see only the requests for a new total.
+    let skip_drafts =
+        "const send = fetch; fetch = (to, how) => how.body.has('exit') ? Promise.reject() : send(to, how)";
+    browser.runs_sync(skip_drafts, &[]).await;
     fills_in(&browser).await;
 
     // The customer chooses again and types on, before either response has come.

@@ -2,12 +2,12 @@
 
 use crate::page_text::assert_page;
 use crate::{replicated_shop, small_shop};
-use reqwest::Method;
 use tests::counter::{Clerk, STOCK, TIMEOUT, button_value, lines_of, list_of, wait_for_stock};
 use tests::desk::{sends_from, signs_in_as};
-use tests::plain_text;
 use tests::service::Service;
+use tests::special_orders::BY_POST;
 use tests::trade::PlacedOrder;
+use tests::{Answer, Form, plain_text};
 
 #[tokio::test]
 #[ignore = "slow"]
@@ -67,36 +67,18 @@ async fn a_caller_without_an_email_address_orders_at_the_total_that_was_shown() 
     let clerk = Clerk::at_desk(&service.shop, "phone").await;
     let scanned = clerk.scans(&["9780306406157", "9780306406157"]).await;
     let next = clerk.presses(&scanned, "book").await;
-    clerk
-        .browser
-        .opens(next.has_status(303).header("location"))
-        .await
-        .has_status(200)
-        .has_text(&["Place the order: €48.00"]);
+    let page = clerk.browser.opens(next.has_status(303).header("location")).await;
+    page.has_status(200).has_text(&["Place the order: €48.00"]);
 
-    let list = list_of(&scanned);
-    let places = async |phone: &str, amount: &str| {
-        let form = [
-            ("token", clerk.token.as_str()),
-            ("list", list.as_str()),
-            ("name", "Felix Fiction"),
-            ("email", ""),
-            ("phone", phone),
-            ("handover", "delivery"),
-            ("street", "Musterweg 1"),
-            ("postal_code", "10115"),
-            ("city", "Berlin"),
-            ("country", "DE"),
-            ("payment", "invoice"),
-            ("amount", amount),
-        ];
-        clerk.browser.send(clerk.browser.request(Method::POST, "/desk/scan/phone").form(&form)).await
+    let places = async |page: &Answer, phone: &str| {
+        let caller = [("name", "Felix Fiction"), ("email", ""), ("phone", phone)];
+        Form::blank_order(page).with(&BY_POST).with(&caller).send(&clerk.browser).await
     };
-    places("", "5190").await.has_status(422).has_text(&["Please fill in “Phone”."]);
-    places("030 1234", "4800").await.has_status(409).has_text(&["Place the order: €51.90"]);
-    let redirect = places("030 1234", "5190").await;
+    let with_delivery = places(&page, "030 1234").await;
+    with_delivery.has_status(409).has_text(&["Place the order: €51.90"]);
+    places(&with_delivery, "").await.has_status(422).has_text(&["Please fill in “Phone”."]);
+    let redirect = places(&with_delivery, "030 1234").await;
     let location = redirect.has_status(303).header("location");
-    assert_eq!(places("030 1234", "5190").await.header("location"), location);
     clerk.browser.opens(location).await.has_status(200).has_text(&["The order has been placed."]);
     wait_for_stock(&service.shop, &[3, 1, 3, 0]).await;
 

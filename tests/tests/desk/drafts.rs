@@ -27,8 +27,7 @@ async fn fill_in_checkout() -> (PayingShop, Customer, Answer) {
     shop.save_key(KEY).await;
     save_code(&shop.service, "SPRING", "amount", "2", &[("max_uses", "1")]).await;
     let card = GiftCard::issue(&shop.service.shop, 1500).await;
-    let customer = shop.service.shop.customer();
-    sends_from(&customer, "/books/1", "/cart/items", &[("item", "1")]).await;
+    let customer = crate::discounts::with_cart(&shop.service, &[(1, 1)]).await;
     let mut page = customer.opens("/checkout").await;
     for entry in ["SPRING", &card.code] {
         page = Form::order(&page).with(&TYPED).with(&[("entry", entry), ("update", "1")]).send(&customer).await;
@@ -66,6 +65,7 @@ async fn cancelling_to_pay_another_way_keeps_the_code_and_the_card() {
     assert_lacks(&customer.opens("/checkout?book=2").await.text, &["Ring twice", "Gift card ending"]);
     customer.opens(customer.posts(&refill, &[("cancel", "yes")]).await.header("location")).await;
     assert_kept(&customer).await;
+    assert_eq!(Form::order(&customer.opens("/checkout").await).fields["payment"], "invoice");
 
     let other_browser = shop.service.shop.customer();
     let cart = other_browser.opens(other_browser.posts(&refill, &[]).await.header("location")).await;

@@ -132,6 +132,8 @@ cases! {
         At(&[BuyNow, Phone, OrdersApi]), Send(Refused(KeyReused)),
         // The request for a cart has not changed, so it is a repeat.
         At(CARTS), Send(due(1000)), BasketLines(1);
+    repeat_leaves_a_refilled_cart_alone: CARTS =>
+        Open(PICKUP), Send(due(1000)), ChooseAgain(&[InStock]), Send(due(1000)), BasketLines(1);
 }
 
 // Discount codes and gift cards.

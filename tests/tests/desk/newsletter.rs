@@ -105,7 +105,10 @@ async fn a_tick_at_the_checkout_is_confirmed_and_found_by_a_data_request() {
         let (customer, path) = (service.shop.customer(), "/checkout?book=1&quantity=1");
         let page = customer.opens(path).await;
         tests::assert_has(&page.text, &[r#"name="newsletter" value="yes">"#]);
-        customer.checks_out(&page, &[("email", email), ("newsletter", tick)]).await.has_status(303);
+        customer
+            .checks_out(&page, &[("name", "Ada Lovelace"), ("email", email), ("newsletter", tick)])
+            .await
+            .has_status(303);
     }
     service.posts_as_guest(200, &link(&service, ADA).await, &[]).await;
     assert_eq!(listed(&service).await, ["ada@example.org checkout"]);

@@ -167,11 +167,11 @@ async fn a_new_shop_is_asked_for_its_name_and_country_first() {
     let desk = at_desk(&shop, "Ann").await;
     let today = desk.opens("/desk/today").await;
     today.has_text(&["What’s your shop called", "Set up your shop", "No orders yet"]);
-    let names = ["section", "country.shown", "time_zone", "currency"];
-    let known = names.map(|name| (name, hidden(&today.text, name).expect(name)));
-    let known = known.iter().map(|(name, value)| (*name, value.as_str()));
-    let form: Vec<_> = known.chain([("name", "Seeblick"), ("country", "CH")]).collect();
-    sends_from(&desk, "/desk/today", page_of("name"), &form).await.has_status(303);
+    tests::Form::from_page(&today, "country.shown")
+        .with(&[("name", "Seeblick"), ("country", "CH")])
+        .send(&desk)
+        .await
+        .has_status(303);
     wait_for_currency(&shop, "CHF").await;
     assert!(!desk.opens("/desk/today").await.text.contains("your shop called"));
 }

@@ -73,8 +73,7 @@ async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_
     order(&service, "198.51.100.7", "A.nn+again", (1, 1)).await.is_problem(403, "order-limit");
 
     let browser = service.shop.customer();
-    let put_in = || browser.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": 10}));
-    until_status(200, async || browser.send(put_in()).await).await;
+    browser.adds_to_cart(1, 10).await;
     let reason = "others on your network, such as a school’s, already account for 50. Please try again tomorrow";
     open_at(&browser, BOT, "/cart").await.has_text(&[reason, "shop@example.org"]);
     assert_lacks(&open_at(&browser, "198.51.100.8", "/cart").await.text, &["id=\"limit\""]);
@@ -125,12 +124,11 @@ async fn a_customer_is_offered_the_unfinished_payment_that_uses_up_their_limit()
     shop.save_key(stripe_double::KEY).await;
     let browser = shop.service.shop.customer();
     shop.service.submits("/desk/settings", &[("unpaid_copies", "10")]).await;
-    let put_in = || browser.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": 6}));
-    until_status(200, async || browser.send(put_in()).await).await;
+    browser.adds_to_cart(1, 6).await;
     let customer = json!({"customer": {"name": "Ann Lee", "email": "ann@example.org", "payment": "online"}});
     let first = browser.request(Method::POST, "/api/v1/cart/checkout").header("Idempotency-Key", "first");
     let first = placed(&shop.service, &browser.send(first.header("X-Forwarded-For", BOT).json(&customer)).await).await;
-    browser.send(put_in()).await.has_status(200);
+    browser.adds_to_cart(1, 6).await;
 
     let offer = ["already account for 6. You can order 4 more now", "Pay €144.00", "Cancel that order"];
     open_at(&browser, BOT, "/cart").await.has_text(&offer);

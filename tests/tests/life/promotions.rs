@@ -1,11 +1,9 @@
 //! Sales begin and end at the shop's midnight, and are compared with the prices of earlier days.
 
 use domain::calendar::{Zone, add_days};
-use reqwest::Method;
-use serde_json::json;
 use tests::desk::at_desk;
 use tests::discounts::{FREE_PRICES, put_on_sale};
-use tests::service::{Service, until_status};
+use tests::service::Service;
 use tests::{Cluster, ShiftedClock, assert_has, assert_lacks};
 
 const STOCK: &str = "id,title,topic,price,units\n1,Emma,novels,20,50\n2,Kim,novels,17,50\n";
@@ -51,8 +49,7 @@ async fn all_prices_change_at_midnight_and_the_checkout_shows_the_new_total_firs
         set_clock(&clock, midnight_ms - 120_000);
         assert_price(&service, before).await;
         let customer = service.shop.customer();
-        let request = || customer.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1}));
-        until_status(200, async || customer.send(request()).await).await;
+        customer.adds_to_cart(1, 1).await;
         let checkout = customer.opens("/checkout").await;
 
         set_clock(&clock, midnight_ms + 1000);

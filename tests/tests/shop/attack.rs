@@ -10,7 +10,7 @@ use std::fs;
 use std::time::Duration;
 use tests::endpoints::{Bodies, Endpoint, Guard, Style, endpoints, example_path};
 use tests::raw::{self, Then};
-use tests::{Answer, Bought, Cluster, seed, wait_until};
+use tests::{Answer, Bought, Cluster, Form, seed, wait_until};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
@@ -152,12 +152,8 @@ async fn a_caller_without_the_token_of_this_cluster_is_refused_everywhere() {
 async fn page(shop: &Cluster) -> (String, String, String) {
     let page = shop.customer().opens(&format!("/checkout?book={BOOK}")).await;
     let cookie = page.header("set-cookie").split(';').next().unwrap_or_default().to_owned();
-    let hidden = |name: &str| {
-        let field =
-            page.text.split(&format!("name=\"{name}\" value=\"")).nth(1).and_then(|rest| rest.split('"').next());
-        field.unwrap_or_else(|| panic!("no {name}: {page}")).to_owned()
-    };
-    (cookie, hidden("token"), hidden("key"))
+    let form = Form::order(&page);
+    (cookie, form.fields["token"].clone(), form.fields["key"].clone())
 }
 
 /// Sends the form of that checkout.

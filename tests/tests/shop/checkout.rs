@@ -2,7 +2,6 @@
 //! gone from the cart.
 
 use config::Tier;
-use domain::Problem;
 use futures::future::{join, join_all};
 use public_api::v1::Order;
 use rand::rngs::SmallRng;
@@ -109,29 +108,6 @@ async fn a_cart_is_bought_while_any_one_cart_replica_or_order_replica_is_dead() 
         confirmed.insert(order(&first).uuid.0);
     }
     assert_eq!(ids(&orders_since(&shop, &before).await), confirmed);
-}
-
-#[tokio::test]
-async fn short_lines_are_named_and_nothing_changes() {
-    let shop = shop(1, &[(1, 90), (2, 3), (3, 2)]).await;
-    let customer = shop.customer();
-    for (item, quantity) in [(1, 5), (2, 4), (3, 3)] {
-        add_to_cart(&customer, item, quantity).await.has_status(200);
-    }
-    shop.wait_for_agreement(AGREEMENT).await;
-    let before = (shop.shelf("catalogA").await, shop.shelf("catalogB").await);
-    let refused = check_out(&customer, "k").await;
-    let problem: Problem = serde_json::from_str(&refused.is_problem(409, "not-enough").text).expect("a problem");
-    let short: Vec<_> = problem.lines.iter().map(|l| (l.item.0, u64::from(l.requested), l.left)).collect();
-    assert_eq!((short, problem.definite), (vec![(2, 4, Some(3)), (3, 3, Some(2))], true));
-    assert_eq!(cart(&customer).await, Units::from([(1, 5), (2, 4), (3, 3)]));
-    shop.wait_for_agreement(AGREEMENT).await;
-    assert_eq!((shop.shelf("catalogA").await, shop.shelf("catalogB").await), before);
-    for (item, quantity) in [(2, 3), (3, 1)] {
-        let request = customer.request(Method::PUT, &format!("/api/v1/cart/items/{item}"));
-        customer.send(request.json(&json!({"quantity": quantity}))).await.has_status(200);
-    }
-    assert_eq!(units(&order(&check_out(&customer, "k").await)), Units::from([(1, 5), (2, 3), (3, 1)]));
 }
 
 #[tokio::test]

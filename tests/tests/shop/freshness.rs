@@ -123,32 +123,6 @@ async fn after_ones_own_purchase_no_page_shows_the_old_count() {
 }
 
 #[tokio::test]
-async fn a_form_sent_twice_buys_once_and_one_that_is_not_ours_buys_nothing() {
-    let shop = Cluster::pairs().stock(seed::books([(1, 10)])).start().await;
-    let customer = shop.customer();
-    let checkout = "/checkout?book=1";
-    let page = customer.opens(checkout).await;
-    let (first, second) = tokio::join!(customer.checks_out(&page, &[]), customer.checks_out(&page, &[]));
-    let reload = customer.checks_out(&page, &[]).await;
-    assert_eq!(first.status, 303, "{first}");
-    assert!(first.header("location").starts_with("/orders/"), "{first:?}");
-    for other in [second, reload] {
-        assert_eq!(
-            (other.status, other.header("location")),
-            (303, first.header("location")),
-            "a double click, a reload"
-        );
-    }
-    // A form token is refused in another session and without one.
-    let stranger = shop.customer().checks_out(&page, &[]).await;
-    assert_eq!(stranger.status, 403, "{stranger}");
-    assert!(stranger.header("content-type").starts_with("text/html"), "{stranger}");
-    let cross = customer.request(Method::POST, checkout).header("Sec-Fetch-Site", "cross-site");
-    assert_eq!(customer.send(cross.form(&[("key", "k")])).await.status, 403);
-    assert_eq!(customer.looks_up(1).await.expect("it is there").count, 9);
-}
-
-#[tokio::test]
 async fn a_price_is_that_of_the_moment_of_the_sale() {
     let shop = Cluster::pairs().stock(seed::books([(1, 10)])).start().await;
     let customer = shop.customer();

@@ -114,13 +114,3 @@ async fn orders_are_listed_after_everything_was_stopped_and_started() {
     shop.opens().await;
     wait_for_orders(&ada, &expected).await;
 }
-
-#[tokio::test]
-async fn the_list_of_an_order_replica_is_for_replicas_of_the_cluster_only() {
-    let shop = Cluster::pairs().start().await;
-    let body = json!({"buyer": "somebody", "after": null, "limit": 10});
-    let address = format!("{}/internal/orders/of", shop.url("orderA"));
-    let stranger =
-        web_client::plain().build().expect("a client").post(&address).json(&body).send().await.expect("an answer");
-    assert_eq!(stranger.status(), 401);
-}

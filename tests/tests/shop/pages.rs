@@ -3,23 +3,15 @@
 
 use reqwest::Method;
 use std::time::Duration;
+use tests::desk::sends_form;
 use tests::{Answer, Cluster, Customer, assert_has, assert_lacks, wait_until};
 
 /// Time limit until both catalogs have units.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Returns the value of a hidden field.
-fn field(page: &Answer, name: &str) -> String {
-    let rest = page.text.split(&format!("name=\"{name}\" value=\"")).nth(1);
-    rest.and_then(|rest| rest.split('"').next()).unwrap_or_else(|| panic!("no {name} on {page}")).to_owned()
-}
-
 /// Sends a form and opens the page to which it redirects.
 async fn send_form(customer: &Customer, page: &Answer, path: &str, fields: &[(&str, &str)]) -> Answer {
-    let token = field(page, "token");
-    let form: Vec<(&str, &str)> = [("token", token.as_str())].into_iter().chain(fields.iter().copied()).collect();
-    let request = customer.request(Method::POST, path).header("Accept", "text/html").form(&form);
-    let answer = customer.send(request).await;
+    let answer = sends_form(customer, page, path, fields).await;
     customer.opens(answer.has_status(303).header("location")).await
 }
 

@@ -3,7 +3,7 @@
 use reqwest::Method;
 use reqwest::header::ACCEPT_ENCODING;
 use std::collections::{BTreeMap, BTreeSet};
-use tests::{Answer, Cluster, Customer, new_list};
+use tests::{Answer, Cluster, Customer, attribute, new_list};
 
 /// Maximum sizes in bytes: the page, its style sheets, its scripts, and the total.
 const HTML: usize = 14_000;
@@ -43,12 +43,6 @@ async fn fetch_file(customer: &Customer, path: &str) -> (usize, Answer) {
     assert!(coding == "br" || small.length == plain.length, "{path} comes as {coding:?}, {} bytes", small.length);
     assert!(small.length <= plain.length, "{path}");
     (small.length, plain)
-}
-
-/// Returns the value of an attribute of a tag.
-fn attribute(tag: &str, name: &str) -> Option<String> {
-    let value = tag.split(&format!(" {name}=\"")).nth(1)?.split('"').next()?;
-    Some(value.replace("&amp;", "&").replace("&#38;", "&"))
 }
 
 /// Returns the paths of the shop's scripts that a script imports.

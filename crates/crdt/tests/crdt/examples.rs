@@ -142,7 +142,6 @@ fn a_field_that_is_set_is_visible_even_if_the_clock_is_behind() {
     map.set(B, "book", "note", "first", 1_000).expect("it is there");
     map.set(A, "book", "note", "second", 10).expect("it is there");
     assert_eq!(map.field("book", "note"), Some("second"));
-    assert_eq!(map.latest_stamp(), 1_001);
 }
 
 #[test]

@@ -127,7 +127,7 @@ fn both_types_are_read_and_replaced_in_the_same_way() {
         assert_eq!(object.content(), shown);
         let json = serde_json::to_value(&object).expect("JSON");
         assert_eq!(json["type"], object.kind());
-        assert!(!object.context().to_string().is_empty() && object.latest_stamp() <= 3);
+        assert!(!object.context().to_string().is_empty());
     }
 }
 

@@ -241,7 +241,7 @@ mod tests {
     #[test]
     fn every_list_has_a_name_of_its_own() {
         for tab in Tab::all() {
-            assert_eq!(Tab::from_name(tab.name()), Some(tab));
+            assert_eq!(Tab::all().find(|other| other.name() == tab.name()), Some(tab));
         }
     }
 

@@ -16,8 +16,10 @@ wire::calls! {
     struct Label { shelf: String, copies: Option<u32> } with text -> String = upload("/shelves/{shelf}");
 }
 
-async fn greet(insider: Insider, body: web::Json<Value>) -> web::Json<Value> {
-    web::Json(json!({"from": insider.peer(), "said": body.into_inner()}))
+async fn greet(_: Insider, request: actix_web::HttpRequest, body: web::Json<Value>) -> web::Json<Value> {
+    web::Json(
+        json!({"from": request.headers().get(serve::guard::REPLICA_HEADER).and_then(|name| name.to_str().ok()), "said": body.into_inner()}),
+    )
 }
 
 async fn held() -> Result<HttpResponse, Refusal> {

@@ -7,7 +7,7 @@
 //! 3. [`Checkout::place`] makes the offer again. It goes on only if the offer meets the shop's rules (`rules.rs`), and is the one shown.
 //! 4. `terms.rs` turns the offer into a purchase, which [`super::purchases`] sends to the order tier like that of `/buy`.
 //!
-//! A repeated request gets its order, whatever has changed since. Only `place.rs` knows about that.
+//! A repeated request gets its order, whatever has changed since. `place.rs` sees to that, so no entrance has to.
 
 #[cfg(test)]
 mod agreement;
@@ -33,8 +33,6 @@ use super::purchases::Purchases;
 use crate::books::browse::Book;
 use crate::books::sourcing::Sourcing;
 use crate::orders::OrderService;
-use crate::stock::queues::Outage;
-use domain::Problem;
 use domain::sale::{Line, QuoteLine};
 use futures::future::join_all;
 use offer::{Article, Facts};
@@ -43,37 +41,21 @@ use session::Seen;
 use std::sync::Arc;
 
 pub struct Checkout {
-    purchases: Arc<Purchases>,
-    carts: Arc<Carts>,
-    codes: Arc<Codes>,
-    orders: Arc<OrderService>,
-    sourcing: Sourcing,
+    pub(crate) purchases: Arc<Purchases>,
+    pub(crate) carts: Arc<Carts>,
+    pub(crate) codes: Arc<Codes>,
+    pub(crate) orders: Arc<OrderService>,
+    pub(crate) sourcing: Sourcing,
 }
 
 impl Checkout {
-    pub(crate) fn new(
-        purchases: &Arc<Purchases>,
-        carts: &Arc<Carts>,
-        codes: &Arc<Codes>,
-        orders: &Arc<OrderService>,
-        sourcing: Sourcing,
-    ) -> Self {
-        Self {
-            purchases: Arc::clone(purchases),
-            carts: Arc::clone(carts),
-            codes: Arc::clone(codes),
-            orders: Arc::clone(orders),
-            sourcing,
-        }
-    }
-
     /// Returns what the shop would sell these lines for. It is an offer also if something stands in the way of an order.
     pub async fn offer(&self, lines: &[Line], choices: &Choices, seen: &Seen) -> Offer {
         Offer::new(Box::pin(self.read_facts(lines, choices, seen)).await, choices)
     }
 
     async fn read_facts(&self, lines: &[Line], choices: &Choices, seen: &Seen) -> Facts {
-        let OrderService { browse, settings, currency, payments, gift_cards, .. } = &*self.orders;
+        let OrderService { browse, settings, currency, payments, gift_cards, queues, .. } = &*self.orders;
         let find_card = async |typed: String| {
             let card = gift_cards.find(&typed, choices.guesser).await;
             (typed, card)
@@ -82,9 +64,14 @@ impl Checkout {
             join_all(lines.iter().map(|line| browse.offered_book(line.item, seen))),
             self.read_discount(choices),
             join_all(choices.distinct_cards().into_iter().map(find_card)),
-            self.outage(if choices.may_wait.is_empty() { &[] } else { lines }),
+            queues.outage(if choices.may_wait.is_empty() { &[] } else { lines }),
         );
-        let mut facts = Facts::new(settings.current(), currency, clock::now_ms());
+        let mut facts = Facts {
+            settings: settings.current(),
+            currency: currency.to_string(),
+            now_ms: clock::now_ms(),
+            ..Facts::default()
+        };
         for (line, book) in lines.iter().zip(books) {
             match book {
                 Ok(found) => {
@@ -112,15 +99,5 @@ impl Checkout {
             DiscountChoice::Staff(discount) => Ok(discount.clone()),
         };
         Some(EnteredDiscount { refusal: discount.as_ref().err().copied(), discount: discount.ok() })
-    }
-
-    /// Returns which of these lines would have to wait for a catalog that does not respond.
-    pub async fn outage(&self, lines: &[Line]) -> Outage {
-        self.orders.queues.outage(lines).await
-    }
-
-    /// Returns the number of orders that wait for a catalog; 0 unless there is an outage.
-    pub async fn count_unconfirmed_orders(&self) -> Result<usize, Problem> {
-        self.orders.queues.count_unconfirmed_orders().await
     }
 }

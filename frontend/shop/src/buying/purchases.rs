@@ -18,7 +18,6 @@ mod limits;
 pub use counters::PurchaseCounters;
 pub use tier_clients::orders::PurchaseError;
 
-use crate::common::currency::Currency;
 use crate::orders::OrderService;
 use config::Secrets;
 use domain::event::EventKind;
@@ -31,18 +30,13 @@ use serve::clock;
 use serve::request_id::{self, RequestId};
 use session::Seen;
 use session::rate_limiter::Address;
-use settings::SettingsStore;
 use std::sync::Arc;
 use std::time::Instant;
-use tier_clients::orders::{OrderLookupError, Orders};
+use tier_clients::orders::OrderLookupError;
 use uuid::Uuid;
 
 pub struct Purchases {
-    orders: Arc<Orders>,
-    /// Does what follows a sale.
     service: Arc<OrderService>,
-    settings: Arc<SettingsStore>,
-    currency: Arc<Currency>,
     /// The namespace of the shop's order ids.
     pub(crate) namespace: Uuid,
     /// The times of the shop's restores.
@@ -53,10 +47,7 @@ pub struct Purchases {
 impl Purchases {
     pub(crate) fn new(service: &Arc<OrderService>, secrets: &Secrets) -> Self {
         Self {
-            orders: Arc::clone(&service.orders),
             service: Arc::clone(service),
-            settings: Arc::clone(&service.settings),
-            currency: Arc::clone(&service.currency),
             namespace: domain::ids::shop_namespace(secrets.names.expose()),
             restores: secrets.restores.iter().map(|restore| restore.at_ms).collect(),
             counters: PurchaseCounters::default(),
@@ -84,12 +75,12 @@ impl Purchases {
         seen: &mut Seen,
     ) -> Result<Receipt, PurchaseError> {
         // The purchase goes ahead even if the settings have not been loaded. Its tax is then worked out when it is paid.
-        let settings = self.settings.current();
+        let settings = self.service.settings.current();
         // But unreadable settings stay so until staff correct them, and every sale would lack its tax until then.
         if settings.are_unreadable() {
             return Err(self.doubt(purchase.order).unwrap_or_else(|| self.unknown_price()));
         }
-        let taxes = Some(settings.pricing.taxes(None, settings.today(), &self.currency));
+        let taxes = Some(settings.pricing.taxes(None, settings.today(), &self.service.currency));
         let taxes = taxes.filter(|taxes| !taxes.rates.is_empty()).map(Box::new);
         let receipt = self.send_within_limits(Purchase { taxes, ..purchase }, from, None, seen).await?;
         // The key has made an order with a customer, whose details must not go to this caller.
@@ -107,10 +98,10 @@ impl Purchases {
     async fn send(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
         let asked_at = Instant::now();
         let request_id = request_id::current().unwrap_or_else(RequestId::fresh).to_string();
-        let purchase = Purchase { request_id, day: Some(self.settings.current().today()), ..purchase };
+        let purchase = Purchase { request_id, day: Some(self.service.settings.current().today()), ..purchase };
         // The time counts from the customer's request. Staff may record many counter sales with one request.
         let began = serve::expiry::arrival().filter(|_| !purchase.buyer.is_at_counter());
-        let outcome = self.orders.buy(&purchase, began.unwrap_or(asked_at)).await;
+        let outcome = self.service.orders.buy(&purchase, began.unwrap_or(asked_at)).await;
         self.counters.record(outcome.as_ref().err());
         if let Err(PurchaseError::Refused(Refused::Short { lines })) = &outcome {
             // The cache may still show these books as in stock, so fetch them again.
@@ -134,7 +125,7 @@ impl Purchases {
 
     /// Returns the order with this id; `None` if no order replica that responds has it.
     pub(crate) async fn find(&self, order: OrderId) -> Result<Option<Receipt>, PurchaseError> {
-        match self.orders.order(order).await {
+        match self.service.orders.order(order).await {
             Ok(receipt) => Ok(Some(receipt)),
             Err(OrderLookupError::Unknown) => Ok(None),
             Err(error @ OrderLookupError::Unreachable) => {
@@ -152,7 +143,7 @@ impl Purchases {
     /// Returns the error to give in place of any refusal, while an earlier request for this order is unanswered and may still succeed.
     pub(super) fn doubt(&self, order: OrderId) -> Option<PurchaseError> {
         let error = PurchaseError::Unreachable("an earlier request for this order is unanswered".into());
-        Some(self.orders.unsent_purchase_error(order, error))
+        Some(self.service.orders.unsent_purchase_error(order, error))
             .filter(|error| matches!(error, PurchaseError::Uncertain(_)))
     }
 
@@ -160,7 +151,7 @@ impl Purchases {
     /// is only logged, because the sale is already committed.
     async fn request_shop_mail(&self, number: OrderNumber) {
         let request = EventRequest::Record(EventKind::ShopMailRequested(ShopMail::Placed), OperatorName::default());
-        if let Err(error) = self.orders.record_event(number, request).await {
+        if let Err(error) = self.service.orders.record_event(number, request).await {
             tracing::warn!(%number, %error, "the shop may not be emailed about a new order");
         }
     }

@@ -25,19 +25,10 @@ use std::pin::pin;
 use web::headers::SERVED_BY;
 use web::visitor;
 
-/// Buys by GET, for old clients. Responses must not be cached, and prefetches and links from other sites must not buy.
-pub(super) async fn get(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
-    buy(&shop, &request, &body).await
-}
-
-/// Buys by form, JSON body or query parameters.
-pub(super) async fn post(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
-    buy(&shop, &request, &body).await
-}
-
-async fn buy(shop: &Shop, request: &HttpRequest, body: &Bytes) -> HttpResponse {
-    let buy = async |key| buy_one(shop, request, body, key).await;
-    with_replica_header(shop, pin!(async { Ok(keyed(request, ErrorStyle::Classic, buy).await) })).await
+/// Buys by form, JSON body or query parameters. A GET may buy too, but not as a prefetch or as a link from another site.
+pub(super) async fn buy(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
+    let buy = async |key| buy_one(&shop, &request, &body, key).await;
+    with_replica_header(&shop, pin!(async { Ok(keyed(&request, ErrorStyle::Classic, buy).await) })).await
 }
 
 async fn buy_one(

@@ -154,7 +154,7 @@ pub(super) async fn stock_of(shop: &Shop, state: &ItemState) -> StockWords {
     if !held {
         return stock;
     }
-    let outage = shop.buying.checkout.outage(&[Line { item: state.id, quantity: Quantity::ONE }]).await;
+    let outage = shop.orders.queues.outage(&[Line { item: state.id, quantity: Quantity::ONE }]).await;
     if !outage.is_short(state.id) {
         return StockWords::HeldElsewhere;
     }

@@ -185,12 +185,8 @@ pub(super) async fn add(shop: Data<Shop>, Form(form): Form<Change>, request: Htt
             return Err(PageRefusal::from(problem).with_way_back(format!("/books/{item}")));
         }
     };
-    let fields = vec![
-        ("token", shop.people.signer.form_token(&session)),
-        ("item", item.to_string()),
-        ("quantity", quantity.units().to_string()),
-    ];
-    let retry = Retry { action: "/cart/items".into(), fields, hint: RetrySafety::NothingChanged };
+    let fields = [("item", item.to_string()), ("quantity", quantity.units().to_string())];
+    let retry = retry(&shop, &session, "/cart/items".into(), fields);
     if let Err(error) = visitor::newcomer_with_cart(&request, &shop, &session) {
         return Err(PageRefusal::from(Problem::from(error)).with_retry(retry));
     }
@@ -221,8 +217,7 @@ pub(super) async fn change(
     };
     let quantities: Vec<_> = changes.iter().map(|change| (change.item, change.quantity)).collect();
     let cart = shop.buying.carts.set_all(&session.buyer(), &quantities, &session.seen).await;
-    let fields = vec![("token", shop.people.signer.form_token(&session)), form.again()];
-    let retry = Retry { action: "/cart".into(), fields, hint: RetrySafety::NothingChanged };
+    let retry = retry(&shop, &session, "/cart".into(), [form.again()]);
     let about = match &cart {
         Err(CartError::NotInIt(item)) => *item,
         _ => changes[0].item,
@@ -257,8 +252,7 @@ pub(super) async fn set(
         return refused(&shop, &request, &mut session, item, StatusCode::UNPROCESSABLE_ENTITY, text).await;
     };
     let cart = shop.buying.carts.set(&session.buyer(), item, Some(quantity), &session.seen).await;
-    let fields = vec![("token", shop.people.signer.form_token(&session)), ("quantity", quantity.units().to_string())];
-    let retry = Retry { action: format!("/cart/items/{item}"), fields, hint: RetrySafety::NothingChanged };
+    let retry = retry(&shop, &session, format!("/cart/items/{item}"), [("quantity", quantity.units().to_string())]);
     let was = form.was.as_deref().and_then(|was| was.parse::<Quantity>().ok()).filter(|was| *was != quantity);
     let undo = was.map(|was| format!("/cart?changed={item}&copies={}", was.units()));
     let to = undo.as_deref().unwrap_or("/cart");
@@ -275,10 +269,19 @@ pub(super) async fn remove(
     let item = parse_book_id(&item)?;
     let cart = shop.buying.carts.set(&session.buyer(), item, None, &session.seen).await;
     let was: Quantity = form.was.as_deref().and_then(|was| was.parse().ok()).unwrap_or(Quantity::ONE);
-    let fields = vec![("token", shop.people.signer.form_token(&session)), ("was", was.units().to_string())];
-    let retry = Retry { action: format!("/cart/items/{item}/remove"), fields, hint: RetrySafety::NothingChanged };
+    let retry = retry(&shop, &session, format!("/cart/items/{item}/remove"), [("was", was.units().to_string())]);
     let undo = format!("/cart?removed={item}&copies={}", was.units());
     changed(&shop, &request, session, item, cart, &undo, retry).await
+}
+
+/// Returns the form that asks for a change again.
+fn retry<const N: usize>(shop: &Shop, session: &Session, action: String, fields: [(&str, String); N]) -> Retry {
+    let fields = [("token", shop.people.signer.form_token(session))].into_iter().chain(fields);
+    Retry {
+        action,
+        fields: fields.map(|(name, value)| (name.into(), value)).collect(),
+        hint: RetrySafety::NothingChanged,
+    }
 }
 
 /// Returns the response to a change of the line of `item`.

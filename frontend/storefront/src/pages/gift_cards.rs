@@ -19,7 +19,7 @@ use form::{CardFields, CardForm};
 use order_rules::balances::{is_ready, is_revoked};
 use serde::Deserialize;
 use serve::clock;
-use serve::input::Form;
+use serve::input::{Form, parse_pairs};
 use session::Session;
 use shop::Shop;
 use shop::buying::checkout::{Choices, OrderRequest, PlaceError, Source};
@@ -76,13 +76,19 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
     visit.answered(&shop, &request, private_page(StatusCode::OK, &page))
 }
 
-pub(super) async fn buy(shop: Data<Shop>, Form(form): Form<CardForm>, request: HttpRequest) -> PageResult {
+pub(super) async fn buy(
+    shop: Data<Shop>,
+    Form(fields): Form<Vec<(String, String)>>,
+    request: HttpRequest,
+) -> PageResult {
+    let form: CardForm =
+        parse_pairs(form_urlencoded::Serializer::new(String::new()).extend_pairs(&fields).finish().as_bytes())?;
     let mut session = verify_form_session(&shop, &request, Some(&form.token), PATH)?;
     if !shop.people.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(&shop, &request, session, PATH));
     }
     let retry_page = |problem: Problem| {
-        let retry = Retry { action: PATH.into(), fields: form.pairs(), hint: RetrySafety::BuysOnce };
+        let retry = Retry { action: PATH.into(), fields: fields.clone(), hint: RetrySafety::BuysOnce };
         PageRefusal::from(problem).with_retry(retry).with_way_back(PATH.to_owned())
     };
     let key = form.key.parse().map_err(|_| Problem::missing("key", "The form's key is missing. Reload the page."))?;

@@ -1,28 +1,20 @@
 //! Fake cart replicas, which merge and keep objects in memory.
 
-use super::{Replica, World, json};
-use actix_web::web::{Data, Json, Path, ServiceConfig};
-use actix_web::{HttpResponse, web};
+use super::{Replica, World};
+use actix_web::web::Data;
 use crdt::{Content, Object};
-use serve::{ErrorStyle, Insider, extractor_config};
+use serve::endpoint::Endpoint;
+use serve::{CallResult, handle};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::Ordering::SeqCst;
+use wire::calls::{ListKeysOfKind, MergeObjects, ReadObjects};
 use wire::cart::{Key, KeyPage, Layout, Layouts, Merge, Merged, ReadReply, ReadRequest};
 
 /// The objects of one replica.
 pub(crate) type Held = BTreeMap<Key, Object>;
 
-/// Registers the routes of a cart replica.
-pub(crate) fn cart(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
-    let (name, world) = (name.to_owned(), world.clone());
-    move |config| {
-        config
-            .app_data(Data::new(Replica { name: name.clone(), world: world.clone() }))
-            .configure(extractor_config(ErrorStyle::Problem, 16 << 20))
-            .route("/internal/objects/read", web::post().to(read))
-            .route("/internal/objects/merge", web::post().to(merge))
-            .route("/internal/kinds/{kind}", web::get().to(of_kind));
-    }
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![handle(read), handle(merge).body_up_to(16 << 20), handle(of_kind)]
 }
 
 impl Replica {
@@ -72,14 +64,13 @@ impl World {
     }
 }
 
-async fn read(replica: Data<Replica>, _: Insider, requests: Json<Vec<ReadRequest>>) -> HttpResponse {
+async fn read(replica: Data<Replica>, ReadObjects(requests): ReadObjects) -> CallResult<ReadObjects> {
     replica.world.object_reads.lock().extend(requests.iter().map(|request| request.key.clone()));
     let had = |held: &Held, ask: &ReadRequest| ReadReply::Copy { object: held.get(&ask.key).cloned(), counts: true };
-    let found: Vec<ReadReply> = replica.held(|held| requests.iter().map(|ask| had(held, ask)).collect());
-    replica.answer(json(&found)).await
+    replica.answer(replica.held(|held| requests.iter().map(|ask| had(held, ask)).collect())).await
 }
 
-async fn merge(replica: Data<Replica>, _: Insider, merges: Json<Vec<Merge>>) -> HttpResponse {
+async fn merge(replica: Data<Replica>, MergeObjects(merges): MergeObjects) -> CallResult<MergeObjects> {
     if replica.world.stalled_writes.try_update(SeqCst, SeqCst, |left| left.checked_sub(1)).is_ok() {
         return std::future::pending().await;
     }
@@ -88,19 +79,19 @@ async fn merge(replica: Data<Replica>, _: Insider, merges: Json<Vec<Merge>>) -> 
         tokio::time::sleep(std::time::Duration::from_millis(5)).await;
     }
     let join = |held: &mut Held| {
-        for Merge { key, object, .. } in merges.iter() {
+        for Merge { key, object, .. } in &merges {
             held.entry(key.clone()).or_insert_with(|| object.clone()).merge(object).expect("of one type");
         }
     };
     if replica.stores() {
         replica.held(join);
     }
-    replica.answer(json(&vec![Merged::Stored; merges.len()])).await
+    replica.answer(vec![Merged::Stored; merges.len()]).await
 }
 
-async fn of_kind(replica: Data<Replica>, _: Insider, kind: Path<String>) -> HttpResponse {
-    let keys = replica.held(|held| held.keys().filter(|key| key.kind() == *kind).cloned().collect());
+async fn of_kind(replica: Data<Replica>, ListKeysOfKind { kind, .. }: ListKeysOfKind) -> CallResult<ListKeysOfKind> {
+    let keys = replica.held(|held| held.keys().filter(|key| key.kind() == kind).cloned().collect());
     let members = ["cartA", "cartB", "cartC"].map(|name| (name.to_owned(), "127.0.0.1".to_owned()));
     let layouts = Layouts::first(Layout::first(members), BTreeSet::new());
-    replica.answer(json(&KeyPage { keys, whole: true, layouts })).await
+    replica.answer(KeyPage { keys, whole: true, layouts }).await
 }

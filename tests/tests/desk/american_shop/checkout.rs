@@ -6,7 +6,7 @@ use crate::small_shop;
 use crate::trade::checkout::submit;
 use reqwest::Method;
 use serde_json::json;
-use tests::service::{Service, until_status};
+use tests::service::Service;
 use tests::trade::PlacedOrder;
 use tests::{Answer, Customer, assert_has, assert_lacks, plain_text};
 
@@ -24,8 +24,7 @@ pub(super) const TO_PORTLAND: [(&str, &str); 9] = [
 
 /// Puts an article into the cart, and returns the checkout for the address in Portland.
 pub(super) async fn open_checkout(buyer: &Customer, item: u32, rate: &str) -> Answer {
-    let request = || buyer.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": item}));
-    until_status(200, async || buyer.send(request()).await).await;
+    buyer.adds_to_cart(item, 1).await;
     submit(buyer, &buyer.opens("/checkout").await, &[&TO_PORTLAND, &[("delivery_rate", rate), ("update", "1")]]).await
 }
 

@@ -66,18 +66,11 @@ async fn the_customer_sees_what_a_new_or_withdrawn_code_does_before_the_order() 
     let deleted = service.follows("/desk/discounts", &[("delete", "FIVE")]).await;
     let page = submit(&customer, &page, &typed).await;
     page.has_status(409).has_text(&["We can’t find this code", "Total to pay €24.00"]);
-    let names = ["former", "name", "benefit", "value", "scope", "minimum", "first_day", "last_day", "confirmed"];
-    let values = names.map(|name| tests::hidden(&deleted.text, name).expect(name));
-    let undo: Vec<_> = names.into_iter().zip(values.iter().map(String::as_str)).collect();
-    service.submits("/desk/discounts/code", &undo).await;
+    tests::Form::from_page(&deleted, "name=\"confirmed\"").send(&service.desk).await.has_status(303);
     let page = submit(&customer, &page, &[&ANN, &[("code", "five"), ("update", "1")]]).await;
     let bought = submit(&customer, &page, &typed).await;
     let order = PlacedOrder::from_link(&service, bought.has_status(303).header("location")).await;
     assert_eq!(order.json["total_cents"], 1900);
-
-    // The same form finds its order when the code is gone.
-    service.submits("/desk/discounts", &[("delete", "FIVE")]).await;
-    assert_eq!(submit(&customer, &page, &typed).await.header("location"), bought.header("location"));
 }
 
 #[tokio::test]

@@ -53,12 +53,8 @@ async fn an_abandoned_payment_gives_the_card_and_the_code_back() {
     (body["customer"]["payment"], body["discount_code"]) = (json!("online"), json!("once"));
     let buyer = shop.customer();
     buyer.opens("/checkout?book=4&quantity=1").await;
-    let first = send_order(&buyer, "twice", &body).await;
-    let again = send_order(&buyer, "twice", &body).await;
-    for answer in [&first, &again] {
-        let amounts = ["/number", "/gift_card_cents", "/due_cents"].map(|name| answer.has_status(201).integer(name));
-        assert_eq!(amounts, [first.integer("/number"), 500, 490]);
-    }
+    let first = send_order(&buyer, "first", &body).await;
+    assert_eq!(["/gift_card_cents", "/due_cents"].map(|name| first.has_status(201).integer(name)), [500, 490]);
     let mut with_code = order_body(&[(4, 1)], &[]);
     with_code["discount_code"] = json!("once");
     order(shop, 409, &with_code).await.is_problem(409, "code-refused");
@@ -93,8 +89,7 @@ async fn two_cards_pay_at_the_checkout_and_keep_their_remainder() {
     let page = submit(&customer, &page, &[&ANN]).await;
     page.has_status(409).has_text(&["After gift cards, €3.00 is left to pay"]);
     let bought = submit(&customer, &page, &[&ANN]).await;
-    assert_eq!(submit(&customer, &page, &[&ANN]).await.header("location"), bought.has_status(303).header("location"));
-    let order = PlacedOrder::from_link(service, bought.header("location")).await;
+    let order = PlacedOrder::from_link(service, bought.has_status(303).header("location")).await;
     assert_eq!(order.json["due_cents"], 300);
     service.mail(EMAIL, &format!("with your gift card ending in {}", small.ending())).await;
 

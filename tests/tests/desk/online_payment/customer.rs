@@ -6,9 +6,9 @@ use reqwest::Method;
 use serde_json::json;
 use stripe_double::{Fault, KEY, Operation, Times};
 use tests::online::{Money, PayingShop};
-use tests::service::{TASK_TIMEOUT, until_status};
+use tests::service::until_status;
 use tests::trade::{EMAIL, PlacedOrder};
-use tests::{Answer, Customer, assert_has, assert_lacks, assert_lacks_wording, new_gift_list, wait_until};
+use tests::{Answer, Customer, assert_has, assert_lacks, assert_lacks_wording, new_gift_list};
 
 const STOCK: &str =
     "id,title,topic,price,units\n1,Emma,novels,10.70,20\n2,Kim,novels,10.70,1\n3,Ulysses,novels,10.70,3\n";
@@ -139,20 +139,6 @@ async fn other_ways_to_pay_go_on_while_the_provider_refuses() {
 }
 
 #[tokio::test]
-async fn paying_another_way_preselects_it() {
-    let shop = start_shop().await;
-    let customer = shop.service.shop.customer();
-    let order = check_out(&shop, &customer, "/checkout?book=2&quantity=1", Some("online")).await;
-    post(&customer, &format!("{}/cart", order.link), &[("cancel", "yes")]).await;
-    wait_until(TASK_TIMEOUT, "another way is selected", async || {
-        let page = customer.opens("/checkout").await;
-        let is_selected = page.text.contains("value=\"on-receipt\" checked") && page.text.contains("value=\"online\"");
-        if is_selected { Ok(()) } else { Err(page.to_string()) }
-    })
-    .await;
-}
-
-#[tokio::test]
 async fn money_for_cancelled_books_comes_back() {
     let shop = start_shop().await;
     let customer = shop.service.shop.customer();
@@ -196,8 +182,7 @@ async fn programs_get_the_payment_page_and_keep_their_default() {
         assert_lacks(&order.json.to_string(), &["payment_url", "pay_by_ms", "test_payment"]);
     }
 
-    let add = || customer.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1}));
-    until_status(200, async || customer.send(add()).await).await;
+    customer.adds_to_cart(1, 1).await;
     let body = json!({"customer": {"name": "Ann Lee", "email": EMAIL, "payment": "online"}});
     let buy = || customer.request(Method::POST, "/api/v1/cart/checkout").header("Idempotency-Key", "cart").json(&body);
     let order = until_status(201, async || customer.send(buy()).await).await;

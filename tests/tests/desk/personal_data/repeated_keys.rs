@@ -42,7 +42,9 @@ async fn another_request_with_the_key_is_refused_and_learns_nothing() {
         others.extend([with_code, with_card, paid_online]);
     }
     for body in others {
-        assert_lacks(&orders(&body).await.is_problem(422, "other-basket").text, &[&uuid, "annweg"]);
+        let refusal = orders(&body).await;
+        assert_eq!(refusal.is_problem(422, "other-basket").string("/field"), "Idempotency-Key");
+        assert_lacks(&refusal.text, &[&uuid, "annweg"]);
     }
     let anonymous = send(&service.shop.customer(), "/buy", &json!({"id": 1}), None).await;
     assert_lacks(&anonymous.has_status(422).text, &[&uuid]);

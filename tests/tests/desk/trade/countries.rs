@@ -3,8 +3,6 @@
 
 use super::checkout::submit;
 use crate::small_shop;
-use reqwest::Method;
-use serde_json::json;
 use tests::service::Service;
 use tests::trade::{EMAIL, PlacedOrder};
 use tests::{assert_has, assert_lacks_wording};
@@ -15,8 +13,7 @@ const STOCK: &str = "id,title,topic,price,units\n1,The Lighthouse Ledger,novels,
 /// the text of the invoice.
 async fn sell(service: &Service, copies: u32, fields: &[(&str, &str)], sums: &str, total: &str) -> String {
     let customer = service.shop.customer();
-    let request = customer.request(Method::POST, "/api/v1/cart/items");
-    customer.send(request.json(&json!({"item": 1, "quantity": copies}))).await.has_status(200);
+    customer.adds_to_cart(1, copies).await;
     let contact = [("name", "Ann Lee"), ("email", EMAIL)];
     let page = submit(&customer, &customer.opens("/checkout").await, &[&contact, fields, &[("update", "1")]]).await;
     let (button, due) = if total.starts_with('$') { ("due", "Total due") } else { ("to pay", "Total to pay") };

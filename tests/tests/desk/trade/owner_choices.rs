@@ -13,10 +13,7 @@ async fn an_archived_book_counts_in_no_total_and_the_notice_reaches_the_checkout
     let service = Service::start_with_settings(small_shop(), stock, &settings).await;
     let customer = service.shop.customer();
     for item in [1, 2] {
-        customer
-            .send(customer.request(reqwest::Method::POST, "/api/v1/cart/items").json(&json!({"item": item})))
-            .await
-            .has_status(200);
+        customer.adds_to_cart(item, 1).await;
     }
     service.submits("/desk/books/archive", &[("what", "archive"), ("book-2", "yes")]).await;
     customer.wait_for_text("/cart", &["Subtotal (1 item) €10.00"]).await;

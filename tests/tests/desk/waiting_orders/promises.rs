@@ -1,10 +1,10 @@
 //! The dates and prices that customers are told, and what programs learn of a waiting order.
 
 use super::model::{PREORDER, start};
+use crate::discounts::with_cart;
 use crate::small_shop;
 use serde_json::{Value, json};
 use tests::counter::wait_for_stock;
-use tests::desk::sends_from;
 use tests::online::PayingShop;
 use tests::service::Service;
 use tests::special_orders::{
@@ -19,12 +19,7 @@ struct Guest(Customer);
 impl Guest {
     async fn with_cart(service: &Service, lines: &[(u32, u32)]) -> Self {
         service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
-        let customer = service.shop.customer();
-        for (item, copies) in lines {
-            let fields = [("item", &*item.to_string()), ("quantity", &copies.to_string())];
-            sends_from(&customer, &format!("/books/{item}"), "/cart/items", &fields).await.has_status(303);
-        }
-        Self(customer)
+        Self(with_cart(service, lines).await)
     }
 
     /// Returns the checkout with the price of the delivery.

@@ -38,7 +38,7 @@ fn accepted_delta() -> impl Strategy<Value = Delta> {
 fn use_everything(object: &mut Object) {
     let text = serde_json::to_string(object).expect("an object is JSON");
     assert_eq!(serde_json::from_str::<Object>(&text).expect("what was written is read"), *object);
-    let _ = (object.canonical_bytes(), object.digest(), object.latest_stamp());
+    let _ = (object.canonical_bytes(), object.digest());
     let _ = object.fits(&Limits::default());
     assert_eq!(object.context().to_string().parse(), Ok(object.context()));
     let content = object.content();

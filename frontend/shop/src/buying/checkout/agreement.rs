@@ -123,7 +123,10 @@ impl Trade {
         lines: &[(u64, u64, usize)],
     ) -> Self {
         let (unit, prices) = if currency == "JPY" { (100, "390; 0 from 3000") } else { (1, "3.90; 0 from 30") };
-        let delivery = format!("{country} 1; name Book post; books only\n{country} {prices}; name Standard");
+        let has_only_books = lines.iter().all(|(.., class)| *class == 0);
+        let book_post =
+            if has_only_books { String::new() } else { format!("{country} 1; name Book post; books only\n") };
+        let delivery = format!("{book_post}{country} {prices}; name Standard");
         let values = [
             (Setting::Country, country),
             (Setting::TaxMode, tax_mode),
@@ -149,7 +152,12 @@ impl Trade {
         };
         let quoted: Vec<QuoteLine> = (1..).zip(lines).map(quote_line).collect();
         let sold: Vec<SoldLine> = quoted.iter().map(|one| one.line).collect();
-        let facts = Facts { quote: quoted.clone(), ..Facts::new(settings.clone().into(), currency, 0) };
+        let facts = Facts {
+            quote: quoted.clone(),
+            settings: settings.clone().into(),
+            currency: currency.into(),
+            ..Facts::default()
+        };
         let offer = Offer::new(facts, &Choices::default().with_customer(&customer));
         let classes = quoted.iter().map(|one| (one.line.item, one.class.clone())).collect();
         let id = uuid::Uuid::from_u128(1);

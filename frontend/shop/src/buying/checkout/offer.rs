@@ -20,6 +20,7 @@ use settings::{ShopSettings, payment_method};
 use std::sync::Arc;
 
 /// Everything that is read for an offer.
+#[derive(Default)]
 pub(super) struct Facts {
     pub(super) settings: Arc<ShopSettings>,
     pub(super) currency: String,
@@ -90,22 +91,6 @@ pub struct OfferedOrder {
 }
 
 impl Facts {
-    /// The facts of an empty basket.
-    pub(super) fn new(settings: Arc<ShopSettings>, currency: &str, now_ms: u64) -> Self {
-        Self {
-            settings,
-            currency: currency.into(),
-            now_ms,
-            quote: Vec::new(),
-            articles: Vec::new(),
-            missing_books: Vec::new(),
-            outage: Outage::default(),
-            discount: None,
-            cards: Vec::new(),
-            is_provider_refusing: false,
-        }
-    }
-
     /// Adds the sale of a gift card, which is no book.
     pub(super) fn with_gift_card(self, amount: Money) -> Self {
         let (item, condition) = (gift_card::ARTICLE, Condition::New);

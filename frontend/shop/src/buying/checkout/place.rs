@@ -29,12 +29,6 @@ pub struct Placed {
     pub customer: Option<Customer>,
 }
 
-impl From<Receipt> for Placed {
-    fn from(receipt: Receipt) -> Self {
-        Self { receipt, customer: None }
-    }
-}
-
 /// Why a request has no order.
 #[derive(Clone, Debug, From)]
 pub enum PlaceError {
@@ -147,7 +141,7 @@ impl Checkout {
     ) -> Result<Placed, PurchaseError> {
         let Some((offer, customer)) = offer.zip(request.customer.clone()) else {
             let purchase = Purchase::new(order, request.buyer.clone(), basket);
-            return self.purchases.buy(purchase, request.from, seen).await.map(Placed::from);
+            return Ok(Placed { receipt: self.purchases.buy(purchase, request.from, seen).await?, customer: None });
         };
         let customer = Customer { payment: Some(offer.payment), delivery_rate: None, ..customer };
         let sender = request.from.and_then(|from| self.orders.visitor_limits.network_code(from));
@@ -174,7 +168,7 @@ impl Checkout {
         match (earlier, decision) {
             (Ok(Some(receipt)), _) => {
                 self.purchases.counters.record(None);
-                Ok(self.purchases.finish(receipt, seen).await.into())
+                Ok(Placed { receipt: self.purchases.finish(receipt, seen).await, customer: None })
             }
             // The other tiers recognise a repeat too, so a failed lookup does not stop a sale.
             (Ok(None) | Err(_), Ok(offer)) => {

@@ -1,6 +1,6 @@
 //! The shop's rules about an order, and their words for customers, staff and programs. Pure.
 //!
-//! To add a rule, add an [`Obstacle`] and its check to [`Offer::check`]. Every entrance then obeys it.
+//! To add a rule, add an [`Obstacle`] and its check to [`Offer::check`]. Every entrance then obeys it for every order with a customer.
 
 use super::offer::{Offer, OfferedOrder, sells_gift_card};
 use super::request::{Channel, Choices};

@@ -51,7 +51,7 @@ impl Outage {
 
 impl Queues {
     /// Returns what an outage means for these lines, at the catalog that can sell most of them.
-    pub(crate) async fn outage(&self, lines: &[Line]) -> Outage {
+    pub async fn outage(&self, lines: &[Line]) -> Outage {
         if lines.is_empty() || !self.catalogs.has_outage() {
             return Outage::default();
         }
@@ -63,7 +63,7 @@ impl Queues {
         outages.min_by_key(|outage| outage.unconfirmed.len() + outage.shortfalls.len()).unwrap_or_default()
     }
 
-    pub(crate) async fn count_unconfirmed_orders(&self) -> Result<usize, Problem> {
+    pub async fn count_unconfirmed_orders(&self) -> Result<usize, Problem> {
         Ok(if self.catalogs.has_outage() { self.unconfirmed_orders().await?.len() } else { 0 })
     }
 

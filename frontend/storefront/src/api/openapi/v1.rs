@@ -197,19 +197,21 @@ pub(in crate::api) fn make_list() -> Described {
     ])
 }
 
+const LIST_REFUSALS: &[(ProblemKind, &str)] = &[
+    (
+        ProblemKind::NoSuchList,
+        "There is no such list. It may have been deleted, or its replicas may not be responding.",
+    ),
+    (ProblemKind::TooLarge, "The body is larger than this route allows."),
+    (ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
+    NO_CARTS,
+];
+
 pub(in crate::api) fn show_list() -> Described {
     Described::new(V1, "list", "Show a list", "Send `context` back with the next write.")
         .takes([id("The list.", LIST)])
         .answers(200, "The list.", &List { object: on_the_list(), context: seen() })
-        .refuses(&[
-            (
-                ProblemKind::NoSuchList,
-                "There is no such list. It may have been deleted, or its replicas may not be responding.",
-            ),
-            (ProblemKind::TooLarge, "The body is larger than this route allows."),
-            (ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
-            NO_CARTS,
-        ])
+        .refuses(LIST_REFUSALS)
 }
 
 pub(in crate::api) fn delete_list() -> Described {
@@ -221,15 +223,7 @@ pub(in crate::api) fn delete_list() -> Described {
     )
     .takes([id("The list.", LIST)])
     .answers(200, "Deleted, now or earlier.", &ListDeleted { id: written().id, acks: 2 })
-    .refuses(&[
-        (
-            ProblemKind::NoSuchList,
-            "There is no such list. It may have been deleted, or its replicas may not be responding.",
-        ),
-        (ProblemKind::TooLarge, "The body is larger than this route allows."),
-        (ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
-        NO_CARTS,
-    ])
+    .refuses(LIST_REFUSALS)
 }
 
 pub(in crate::api) fn put_list() -> Described {

@@ -22,10 +22,6 @@ impl CheckoutForm {
         let gift_message = reader.paragraphs("gift_message", labels.gift_message(), &gift_message);
         let rate = self.rate_fields().chosen().unwrap_or_default();
         let delivery_rate = reader.optional(rate_choice::FIELD, texts.rates().choice(), &rate);
-        // The checkout would refuse it too, but only after all other errors are corrected.
-        if self.is_delivery() && self.customer.delivery.country().is_some_and(|to| !settings.delivery().reach(to)) {
-            reader.refuse("country", labels.no_delivery());
-        }
         let customer = customer.filter(|_| reader.errors.is_empty()).ok_or(reader.errors)?;
         Ok(Customer { payment: self.chosen_payment(settings), delivery_rate, note, gift_message, ..customer })
     }
@@ -83,14 +79,6 @@ mod tests {
             let next = CheckoutForm::from_customer(Some(&first), &settings());
             assert_eq!(customer(&next), first);
         }
-    }
-
-    #[test]
-    fn a_retry_sends_the_same_form() {
-        let first =
-            form(&format!("token=t&key=k&lines=ab&total=1000&{ANN}&{DELIVERY}&company=X&note=Ring&payment=invoice"));
-        let fields = first.clone().into_fields().into_iter().map(|(name, value)| (name.to_owned(), value));
-        assert_eq!(CheckoutForm::from_fields(fields.collect()).expect("a form"), first);
     }
 
     #[test]

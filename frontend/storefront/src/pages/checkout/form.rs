@@ -21,16 +21,17 @@ const DELIVERY: &str = "delivery";
 /// Value of a ticked checkbox.
 pub(super) const YES: &str = "yes";
 
-/// The content of the form.
-#[derive(Clone, Default, PartialEq, Eq, Deserialize)]
-// It has the codes of gift cards, which must not get into a log.
-#[cfg_attr(test, derive(Debug))]
+/// The content of the form. It has no `Debug`, because the codes of gift cards must not get into a log.
+#[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(in crate::pages) struct CheckoutForm {
     pub(super) token: String,
     pub(super) key: String,
     #[serde(skip)]
     pub(super) shown: Shown,
+    /// The fields as they were sent, for a form that sends them again.
+    #[serde(skip)]
+    pub(super) sent: Vec<(String, String)>,
     /// Whether the details are filled in from an earlier order.
     #[serde(skip)]
     pub(super) is_from_earlier_order: bool,
@@ -79,9 +80,10 @@ impl CheckoutForm {
     /// # Errors
     /// If a field is unknown.
     pub(super) fn from_fields(mut fields: Vec<(String, String)>) -> Result<Self, Problem> {
+        let sent = fields.clone();
         let shown = Shown::take_fields(&mut fields);
         let (customer, form): (CustomerForm, Self) = CustomerForm::split(fields)?;
-        let mut form = Self { shown, customer, ..form };
+        let mut form = Self { shown, sent, customer, ..form };
         form.shown.proposed_rate = form.rate_fields().accepted();
         if !form.is_gift() {
             form.customer.delivery_name.clear();
@@ -163,20 +165,7 @@ impl CheckoutForm {
     }
 
     pub(in crate::pages) fn to_draft(&self, subject: String) -> Draft {
-        let fields = self.entered_fields().into_iter().map(|(name, value)| (name.into(), value)).collect();
-        let cards = self.entered_cards().into_iter().filter_map(|typed| Some(typed.parse::<CardCode>().ok()?.reveal()));
-        Draft { subject, fields, cards: cards.collect(), placed: None }
-    }
-
-    fn entered_cards(&self) -> Vec<String> {
-        let held = self.held_cards.split_whitespace().take(2 * MAX_CARDS);
-        let others = held.chain(Some(self.gift_card.trim()).filter(|typed| !typed.is_empty()));
-        self.applied_cards().into_iter().chain(others.map(String::from)).collect()
-    }
-
-    /// Returns what the customer has typed and chosen, except for codes.
-    fn entered_fields(&self) -> Vec<(&'static str, String)> {
-        let own = [
+        let choices = [
             ("handover", &self.handover),
             ("delivery_rate", &self.delivery_rate),
             ("default_rate", &self.default_rate),
@@ -186,26 +175,16 @@ impl CheckoutForm {
             ("newsletter", &self.newsletter),
             ("gift_message", &self.gift_message),
         ];
-        let own = own.into_iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| (name, value.clone()));
-        own.chain(self.customer.pairs()).collect()
+        let fields = choices.map(|(name, value)| (name, value.clone())).into_iter().chain(self.customer.pairs());
+        let fields = fields.filter(|(_, value)| !value.is_empty()).map(|(name, value)| (name.into(), value)).collect();
+        let cards = self.entered_cards().into_iter().filter_map(|typed| Some(typed.parse::<CardCode>().ok()?.reveal()));
+        Draft { subject, fields, cards: cards.collect(), placed: None }
     }
 
-    /// Returns all fields, for a form that sends them again.
-    pub(super) fn into_fields(self) -> Vec<(&'static str, String)> {
-        let others = self.shown.to_fields().into_iter().chain(self.entered_fields());
-        let own = [
-            ("token", self.token),
-            ("key", self.key),
-            ("code", self.code),
-            ("checked_code", self.checked_code),
-            ("is_code_applied", self.is_code_applied),
-            ("gift_card", self.gift_card),
-            ("refused_card", self.refused_card),
-            ("gift_cards", self.gift_cards),
-            ("held_cards", self.held_cards),
-            ("mend", self.quantity_change),
-        ];
-        own.into_iter().filter(|(_, value)| !value.is_empty()).chain(others).collect()
+    fn entered_cards(&self) -> Vec<String> {
+        let held = self.held_cards.split_whitespace().take(2 * MAX_CARDS);
+        let others = held.chain(Some(self.gift_card.trim()).filter(|typed| !typed.is_empty()));
+        self.applied_cards().into_iter().chain(others.map(String::from)).collect()
     }
 
     /// Returns the idempotency key.

@@ -149,7 +149,7 @@ impl CheckoutVisit<'_> {
     /// Whether the page would now say something new about the copies of this book.
     async fn can_offer_to_wait(&self, item: ItemId) -> Result<bool, PageRefusal> {
         let cart = self.source.load(self.shop, &self.session).await?;
-        let outage = self.shop.buying.checkout.outage(&cart.offered_lines().unwrap_or_default()).await;
+        let outage = self.shop.orders.queues.outage(&cart.offered_lines().unwrap_or_default()).await;
         let is_affected = !outage.unconfirmed.is_empty() || !outage.shortfalls.is_empty();
         Ok(is_affected && self.source.may_wait() && !self.form.shown.awaited().contains(&item))
     }

@@ -36,9 +36,8 @@ impl CheckoutVisit<'_> {
 
     /// Returns an error page that sends this request again, with the same key.
     pub(super) fn retry_page(&self, problem: Problem, hint: RetrySafety) -> PageRefusal {
-        let form = CheckoutForm { token: self.shop.people.signer.form_token(&self.session), ..self.form.clone() };
         PageRefusal::from(problem)
-            .with_retry(Retry { action: self.source.href(), fields: form.into_fields(), hint })
+            .with_retry(Retry { action: self.source.href(), fields: self.form.sent.clone(), hint })
             .with_way_back(self.source.origin())
             .with_cookie(self.draft_cookie(self.draft()))
     }

@@ -47,24 +47,6 @@ pub(super) struct RadioButton {
 }
 
 impl CardForm {
-    /// Returns all fields, for a form that sends them again.
-    pub(super) fn pairs(&self) -> Vec<(&'static str, String)> {
-        let Self { token, key, amount, other_amount, recipient, message, name, email, confirmed_email, payment } = self;
-        let pairs = [
-            ("token", token),
-            ("key", key),
-            ("amount", amount),
-            ("other_amount", other_amount),
-            ("recipient", recipient),
-            ("message", message),
-            ("name", name),
-            ("email", email),
-            ("confirmed_email", confirmed_email),
-            ("payment", payment),
-        ];
-        pairs.into_iter().map(|(name, value)| (name, value.clone())).collect()
-    }
-
     fn customer(&self) -> CustomerForm {
         let (name, email, confirmed_email) = (self.name.clone(), self.email.clone(), self.confirmed_email.clone());
         CustomerForm { name, email, confirmed_email, ..CustomerForm::default() }

@@ -7,7 +7,6 @@ texts! {
         placed: en "Placed", de "Bestellt";
         packed: en "Packed", de "Gepackt";
         cancelled: en "Cancelled", de "Storniert";
-        number: en "No.", de "Nr.";
         state: en "What happens to the copies", de "Verbleib";
         all_orders: en "All orders", de "Alle Bestellungen";
         pack: en "Mark as packed", de "Als gepackt markieren";
