@@ -6,6 +6,8 @@
 export {};
 
 const UPDATE_TIMEOUT_MS = 10_000;
+/** The pause in typing after which a field is saved. A reload asks for the page before it tells this one. */
+const TYPING_PAUSE_MS = 700;
 /** The fields that can change the total, the fields of an address or the ways to pay. */
 const CHOICES = 'select, [type=radio], [name=region], [name=postal_code], [name=discount]';
 
@@ -16,8 +18,8 @@ const news = /** @type {HTMLElement} */ (document.getElementById('news'));
 /** The latest request. The response to an earlier one would undo a choice. */
 let latest = new AbortController();
 let saving = new AbortController();
-/** Whether something was typed since the form was last sent. */
-let isUnsaved = false;
+/** The timer that saves what was typed since the form was last sent; 0 if nothing was. */
+let saveTimer = 0;
 /** Once the form is on its way, a late save would bring back the draft of an order that is placed. */
 let isSubmitted = false;
 
@@ -55,7 +57,8 @@ function save() {
  * @param {string} name @param {string} value @param {AbortSignal} signal
  */
 function send(name, value, signal) {
-  isUnsaved = false;
+  clearTimeout(saveTimer);
+  saveTimer = 0;
   const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
   body.set(name, value);
   // A code counts only once the customer has finished typing it.
@@ -104,8 +107,11 @@ form.addEventListener('change', ({ target }) => {
   else save();
 });
 
-form.addEventListener('input', () => (isUnsaved = true));
-addEventListener('pagehide', () => isUnsaved && save());
+form.addEventListener('input', () => {
+  clearTimeout(saveTimer);
+  saveTimer = window.setTimeout(save, TYPING_PAUSE_MS);
+});
+addEventListener('pagehide', () => saveTimer && save());
 
 // Enter presses a form's first button, which orders.
 form.addEventListener('keydown', (event) => {
@@ -118,8 +124,6 @@ form.addEventListener('submit', () => {
   isSubmitted = true;
   saving.abort();
   latest.abort();
-  // A page with an error is the response to a form. Back from the payment page must load the checkout, not send that form again.
-  history.replaceState(null, '', form.action);
 });
 
 // The customer may have chosen before this script ran, and browsers restore choices after Back.
@@ -128,4 +132,6 @@ addEventListener('pageshow', () => {
   if (summary.ariaBusy || form.querySelector(':is([checked], [selected]):not(:checked)')) update();
 });
 
+// This page may be the response to a form. Back and a reload must load the checkout, not send that form again.
+history.replaceState(null, '', form.action + location.hash);
 document.documentElement.dataset.ready = '';

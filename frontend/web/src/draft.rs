@@ -34,6 +34,8 @@ pub struct PlacedDraft {
     pub link: String,
     /// Its discount code.
     pub code: String,
+    /// The address of its checkout, unless it has come from the cart.
+    pub checkout: Option<String>,
 }
 
 /// A way to leave an order form that keeps what is typed.

@@ -74,6 +74,14 @@ async fn cancelling_to_pay_another_way_keeps_the_code_and_the_card() {
 }
 
 #[tokio::test]
+async fn a_tab_from_before_the_order_does_not_bring_its_card_back() {
+    let (_shop, customer, page) = fill_in_checkout().await;
+    Form::order(&page).with(&[("payment", "online")]).send(&customer).await.has_status(303);
+    Form::order(&page).with(&[("exit", "save")]).send(&customer).await.has_status(204);
+    assert_lacks(&customer.opens("/checkout?book=2").await.has_status(200).text, &["Gift card ending"]);
+}
+
+#[tokio::test]
 async fn changing_the_list_keeps_the_caller() {
     let shop = PayingShop::start_with_settings(small_shop(), STOCK, &[("delivery", "DE 3.90")]).await;
     let desk = &shop.service.desk;

@@ -97,12 +97,8 @@ pub(super) async fn submit(
     let mut form = CheckoutForm::from_fields(fields)?;
     let source = Source::from_request(&shop, &request)?;
     let token = Some(form.token.as_str());
-    if form.exit == Some(Exit::Save) {
-        let session = verify_form_session(&shop, &request, token, &source.href())?;
-        let cookie = draft::cookie(&shop, &request, &session, form.to_draft(source.draft_subject()));
-        return Ok(HttpResponse::NoContent().cookie(cookie).finish());
-    }
     let session = match source {
+        _ if form.exit == Some(Exit::Save) => verify_form_session(&shop, &request, token, &source.href())?,
         Source::Cart => owner(&shop, &request, token, &source.href()).await?,
         Source::Book(_) | Source::Gift(_) => {
             let session = verify_form_session(&shop, &request, token, &source.href())?;
@@ -114,11 +110,15 @@ pub(super) async fn submit(
     };
     let key = form.key()?;
     apply_code_field(&shop, &request, &mut form).await;
+    form.draft_cards = draft::load(&shop, &request, &session).await.cards;
+    let typed = form.gift_card.parse::<CardCode>().ok().map(|code| code.reveal());
+    form.draft_cards.extend(typed.filter(|code| !form.draft_cards.contains(code)));
     let visit = CheckoutVisit { shop: &shop, request: &request, session, source, form, orders: Vec::new() };
     match (visit.form.change()?, visit.form.exit) {
         (Some((item, quantity)), _) => visit.change_line(item, quantity).await,
         (None, Some(Exit::SignIn)) => Ok(visit.leave(&visit.source.sign_in_href())),
-        (None, Some(_)) => Ok(visit.leave(&visit.source.origin())),
+        (None, Some(Exit::Change)) => Ok(visit.leave(&visit.source.origin())),
+        (None, Some(Exit::Save)) => Ok(HttpResponse::NoContent().cookie(visit.draft_cookie(visit.draft())).finish()),
         (None, None) if visit.form.is_update() => visit.show(Occasion::Update).await,
         (None, None) => Box::pin(visit.order(key)).await,
     }

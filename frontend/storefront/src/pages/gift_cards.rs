@@ -72,7 +72,10 @@ impl GiftCardsPage {
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
     let visit = Visit::begin(&shop, &request);
-    let page = GiftCardsPage::new(&shop, &request, &visit.session, &CardForm::default(), Vec::new());
+    let mut page = GiftCardsPage::new(&shop, &request, &visit.session, &CardForm::default(), Vec::new());
+    // Back from the payment page leads here, where the same card would be ordered again.
+    page.obstacles =
+        Some(Obstacles::new(&shop, page.frame.texts, None, &recent_orders(&shop, &visit.session).await).await);
     visit.answered(&shop, &request, private_page(StatusCode::OK, &page))
 }
 

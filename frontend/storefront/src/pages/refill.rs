@@ -57,6 +57,10 @@ pub(super) async fn submit(
     {
         order = cancel(&shop, &order).await.map_err(refusal)?;
     }
+    let placed = draft::load(&shop, &request, &session).await.placed.filter(|placed| placed.link == order.link());
+    if let Some(checkout) = placed.and_then(|placed| placed.checkout).filter(|_| form.cancel.is_some()) {
+        return Ok(no_store(see_other(&checkout)));
+    }
     // The list would not learn of a gift that is ordered from the cart.
     if !is_abandoned(&order) || order.is_gift() || order.buys_gift_card() {
         return Ok(no_store(see_other(&page)));

@@ -97,9 +97,7 @@ texts! {
             de "Unser Zahlungsdienstleister kann diese Bestellung leider nicht annehmen. Bitte stornieren Sie sie und bestellen Sie noch einmal mit einer anderen Zahlungsart.";
         try_again: en "Try again", de "Noch einmal versuchen";
         pay_otherwise: en "Cancel and pay another way", de "Stornieren und anders bezahlen";
-        pay_otherwise_hint:
-            en "We’ll put the books back in your basket so that you can order them again.",
-            de "Wir legen die Bücher zurück in Ihren Warenkorb, damit Sie sie neu bestellen können.";
+        pay_otherwise_hint: en "You can then order the same books again.", de "Danach können Sie dieselben Bücher neu bestellen.";
         checking: en "We’re checking your payment.", de "Wir prüfen Ihre Zahlung.";
         checking_hint:
             en "Our payment provider hasn’t confirmed it yet. Please don’t pay again. This page will update automatically.",
@@ -114,8 +112,8 @@ texts! {
             de "Diese Bestellung wurde storniert, weil sie nicht rechtzeitig bezahlt wurde.";
         nothing_charged: en "You haven’t been charged.", de "Es wurde nichts abgebucht.";
         late_payment_returns:
-            en "We haven’t received a payment from you. If one does come through, we’ll refund it.",
-            de "Wir haben keine Zahlung von Ihnen erhalten. Sollte noch eine eingehen, erstatten wir sie.";
+            en "We haven’t received an online payment from you. If one does come through, we’ll refund it.",
+            de "Wir haben keine Online-Zahlung von Ihnen erhalten. Sollte noch eine eingehen, erstatten wir sie.";
         payment_unknown:
             en "We haven’t received a payment from you. If you did pay, please contact us.",
             de "Wir haben keine Zahlung von Ihnen erhalten. Falls Sie doch bezahlt haben, wenden Sie sich bitte an uns.";

@@ -51,8 +51,8 @@ async fn a_gift_goes_to_its_recipient_at_the_chosen_rate() {
     assert_has(&order.pack_and_read_invoice(&service).await, &["Ann Lee Ship to Bo Lee 9 Rose Way"]);
 
     // The next order is neither a gift, nor does it go to that address.
+    assert_lacks(&buyer.opens("/checkout?book=1").await.has_status(200).text, &["Rose Way", "Bo Lee"]);
     let page = open_checkout(&buyer, 1, "Priority").await;
-    assert_lacks(&buyer.opens("/checkout").await.text, &["Rose Way", "Bo Lee"]);
     let placed = submit(&buyer, &page, &[&TO_PORTLAND, &gift]).await;
     let own = PlacedOrder::from_link(&service, placed.has_status(303).header("location")).await.json;
     assert_eq!((own["customer"].get("delivery_name"), own["customer"].get("gift_message")), (None, None));

@@ -121,12 +121,12 @@ async fn other_ways_to_pay_go_on_while_the_provider_refuses() {
     assert_page("online-customer-provider-down", &page.text);
 
     let response = post(&customer, &format!("{}/cart", order.link), &[("cancel", "yes")]).await;
-    customer.opens(response.header("location")).await.has_text(&["are back in your basket", "Subtotal (1 item)"]);
-    let checkout = customer.opens("/checkout").await;
+    assert_eq!(response.header("location"), buy_now);
+    let checkout = customer.opens(buy_now).await;
     checkout.has_text(&["Pay online Not available at the moment."]);
     assert_has(&checkout.text, &["value=\"on-receipt\" checked"]);
     assert_lacks(&checkout.text, &["value=\"online\""]);
-    let second = check_out(&shop, &customer, "/checkout", Some("on-receipt")).await;
+    let second = check_out(&shop, &customer, buy_now, Some("on-receipt")).await;
     customer.opens(&second.link).await.has_text(&["Thank you for your order."]);
 
     shop.service.submits("/desk/settings", &[("collection_payments", "online")]).await;
@@ -206,7 +206,7 @@ async fn an_unpaid_gift_is_ordered_from_its_list_again() {
     let checkout = format!("/checkout?list={}&book=1", list.trim_start_matches("/lists/"));
     let first = check_out(&shop, &giver, &checkout, Some("online")).await;
     let response = post(&giver, &format!("{}/cart", first.link), &[("cancel", "yes")]).await;
-    assert_eq!(response.header("location"), first.link);
+    assert_eq!(response.header("location"), checkout);
     let page = giver.wait_for_page(&first.link, "order it again from the gift list").await;
     assert_lacks_wording(&page.text, &["id=\"refill\""]);
 

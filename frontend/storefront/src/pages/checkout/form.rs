@@ -35,6 +35,9 @@ pub(in crate::pages) struct CheckoutForm {
     /// Whether the details are filled in from an earlier order.
     #[serde(skip)]
     pub(super) is_from_earlier_order: bool,
+    /// The gift cards of the browser's draft, with the one just entered. A tab from before an order can't bring its cards back.
+    #[serde(skip)]
+    pub(super) draft_cards: Vec<String>,
     pub(super) exit: Option<Exit>,
     /// The field for a discount code or a gift card. Its text moves to `code` or `gift_card` before anything else happens.
     pub(super) entry: String,
@@ -177,8 +180,7 @@ impl CheckoutForm {
         ];
         let fields = choices.map(|(name, value)| (name, value.clone())).into_iter().chain(self.customer.pairs());
         let fields = fields.filter(|(_, value)| !value.is_empty()).map(|(name, value)| (name.into(), value)).collect();
-        let cards = self.entered_cards().into_iter().filter_map(|typed| Some(typed.parse::<CardCode>().ok()?.reveal()));
-        Draft { subject, fields, cards: cards.collect(), placed: None }
+        Draft { subject, fields, cards: self.draft_cards.clone(), placed: None }
     }
 
     fn entered_cards(&self) -> Vec<String> {

@@ -24,7 +24,6 @@ use shop::orders::progress::{prepaid_terms, waiting_terms};
 use text::Texts;
 use uuid::Uuid;
 use web::customer_form::ContactHints;
-use web::draft::Draft;
 use web::failure::PageResult;
 use web::field::{Control, Field};
 use web::form_error::Error;
@@ -177,7 +176,8 @@ impl CheckoutVisit<'_> {
         if matches!(occasion, Occasion::Arrival) {
             return Ok(response);
         }
-        let draft = Draft { cards: [offer.cards.usable_codes(), offer.cards.held_codes()].concat(), ..self.draft() };
+        let (mut draft, kept) = (self.draft(), [offer.cards.usable_codes(), offer.cards.held_codes()].concat());
+        draft.cards.retain(|code| kept.contains(code));
         Ok(visitor::with_cookie(response, &self.draft_cookie(draft)))
     }
 

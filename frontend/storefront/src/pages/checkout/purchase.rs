@@ -94,7 +94,11 @@ impl CheckoutVisit<'_> {
         }
         let mut draft = self.draft();
         draft.fields.retain(|(name, _)| !["payment", "newsletter"].contains(&name.as_str()));
-        Draft { placed: Some(PlacedDraft { link: order.link(), code: self.form.applied_code().into() }), ..draft }
+        let checkout = self.source.single_line().map(|_| self.source.href());
+        Draft {
+            placed: Some(PlacedDraft { link: order.link(), code: self.form.applied_code().into(), checkout }),
+            ..draft
+        }
     }
 
     async fn explain(mut self, error: PlaceError) -> PageResult {
