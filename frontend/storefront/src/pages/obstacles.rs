@@ -73,7 +73,11 @@ impl UnpaidOrder {
         let page = order.page_path();
         let amount = texts.money(order.sold_cents(), &shop.currency);
         Self {
-            sentence: texts.obstacles().unfinished(&order_name, first_titles(shop, texts, order).await),
+            sentence: if order.buys_gift_card() {
+                texts.obstacles().unfinished_card(&order_name)
+            } else {
+                texts.obstacles().unfinished(&order_name, first_titles(shop, texts, order).await)
+            },
             pay: Link::new(shop.orders.payments.page_url(order).unwrap_or(&page), texts.payments().pay(amount)),
             cancel_href: format!("{page}/cancel"),
             order_name,

@@ -59,7 +59,11 @@ impl OrderList {
 /// Returns `Emma and 2 others`. It names one title only: a page of long orders would need hundreds of requests.
 pub(super) async fn first_titles(shop: &Shop, texts: Texts, order: &Order) -> String {
     let Some((first, others)) = order.lines.split_first() else { return String::new() };
-    let title = title_of(shop, texts, first.item).await;
+    let title = if order.buys_gift_card() {
+        texts.sold_title(order, first.item)
+    } else {
+        title_of(shop, texts, first.item).await
+    };
     match others.len() as u64 {
         0 => title,
         others => format!("{title} {}", texts.orders().other_titles().format(others)),

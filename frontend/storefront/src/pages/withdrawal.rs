@@ -179,7 +179,8 @@ impl Undo {
         if self == Self::Cancel && online_payment::is_awaited(order) {
             // The provider's page would still ask for the books that were cancelled.
             let words = texts.payments();
-            let sentences = [words.cancel_unpaid_hint(), words.late_payment_returns()].map(String::from);
+            let about_books = (!order.buys_gift_card()).then(|| words.cancel_unpaid_hint());
+            let sentences = about_books.into_iter().chain([words.late_payment_returns()]).map(String::from);
             return Ok(Dialog {
                 paragraphs: std::iter::once(texts.order_name(order)).chain(sentences).chain(other_parts).collect(),
                 hidden: books.iter().map(|item| ("item", item.to_string())).chain(shown).collect(),

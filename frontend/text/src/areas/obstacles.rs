@@ -29,6 +29,8 @@ texts! {
         unfinished(order, books):
             en "{order} is still waiting for your payment. We’ve reserved {books} for you.",
             de "{order} ist noch nicht bezahlt. Wir haben für Sie reserviert: {books}.";
+        unfinished_card(order):
+            en "{order} for a gift card is still waiting for your payment.", de "{order} über einen Gutschein ist noch nicht bezahlt.";
         cancel: en "Cancel that order", de "Bestellung stornieren";
     }
 }

@@ -30,6 +30,7 @@ async fn buy(service: &Service, buyer: &Customer, payment: &str) -> PlacedOrder 
 pub(crate) async fn buy_online(paying: &PayingShop) -> (GiftCard, PlacedOrder, String) {
     let (service, buyer) = (&paying.service, paying.service.shop.customer());
     let order = buy(service, &buyer, "online").await;
+    buyer.wait_for_text("/gift-cards", &["for a gift card is still waiting for your payment"]).await;
     let payment = paying.pay(&order).await;
     let print = buyer.wait_for_text(&format!("{}/gift-cards/0", order.link), &["€30.00"]).await;
     (GiftCard::from_code(&service.shop, &code_in(&print.text)).await, order, payment)
