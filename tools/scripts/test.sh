@@ -83,13 +83,14 @@ run_slow() {
     provide_programs
     for name in "${RELEASE_TESTS[@]}"; do SKIP+=(--skip "$name"); done
     run --ignored --tests || status=$?
+    # Without `bookend` in the selection, only build scripts use `shlex`. Cargo would then compile it, and most of the shop, again.
     if [ $RUNNER = nextest ]; then
         [ ! -f "$REPORTS/junit.xml" ] || mv -- "$REPORTS/junit.xml" "$REPORTS/ignored.xml"
-        run --include-ignored $(test_programs false) || status=$?
+        run --include-ignored --bin=bookend $(test_programs false) || status=$?
     else
-        run --include-ignored $(test_programs false | grep -Ev '=(chaos|proof)$') || status=$?
+        run --include-ignored --bin=bookend $(test_programs false | grep -Ev '=(chaos|proof)$') || status=$?
         # The fault tests and the model checks need all cores.
-        RUST_TEST_THREADS=1 run --include-ignored --test chaos --test proof || status=$?
+        RUST_TEST_THREADS=1 run --include-ignored --bin=bookend --test chaos --test proof || status=$?
     fi
     return $status
 }
