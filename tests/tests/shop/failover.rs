@@ -286,7 +286,8 @@ async fn a_copy_at_a_catalog_that_stays_down_is_refused_within_a_second() {
     shop.kill(holder).await;
     let customer = shop.customer();
     let first = customer.buys(1, 1).await.expect_err("its catalog is down");
-    assert!(first.fails(503, holder).took > SECOND * 2, "the first buyer waits for a restart: {first}");
+    // Its response names no catalog if the order replica has written to a connection whose end it had yet to notice.
+    assert!(first.has_status(503).took > SECOND * 2, "the first buyer waits for a restart: {first}");
     // One for each order replica.
     for _ in 0..2 {
         assert_in_time(customer.buys(1, 1).await.expect_err("its catalog is still down").fails(503, holder));
