@@ -38,12 +38,11 @@ struct AnswerState {
 }
 
 impl HoldingProxy {
-    /// Starts a proxy for the frontend at this address. It holds requests that start with `begin`, for example with
-    /// `POST /checkout `.
+    /// Starts a proxy for the frontend at this address. It holds the requests whose head has all these parts.
     ///
     /// # Panics
     /// If no port is free.
-    pub async fn start(frontend: &str, begin: &'static str) -> Self {
+    pub async fn start(frontend: &str, parts: &'static [&str]) -> Self {
         let target = frontend.strip_prefix("http://").expect("the address of a frontend").to_owned();
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
         let url = format!("http://{}", listener.local_addr().expect("it is bound"));
@@ -53,7 +52,7 @@ impl HoldingProxy {
                 let Ok(server) = TcpStream::connect(&target).await else { continue };
                 let ((from_client, to_client), (from_server, to_server)) = (client.into_split(), server.into_split());
                 let answer = Arc::new(AnswerState::default());
-                tokio::spawn(forward_requests(from_client, to_server, begin, held.clone(), answer.clone()));
+                tokio::spawn(forward_requests(from_client, to_server, parts, held.clone(), answer.clone()));
                 tokio::spawn(forward_answers(from_server, to_client, answer));
             }
         });
@@ -99,13 +98,13 @@ impl ReleasedRequest {
 async fn forward_requests(
     mut from_client: OwnedReadHalf,
     mut to_server: OwnedWriteHalf,
-    begin: &str,
+    parts: &[&str],
     held: mpsc::UnboundedSender<HeldRequest>,
     answer: Arc<AnswerState>,
 ) {
     let mut piece = vec![0; MAX_PIECE];
     while let Ok(length @ 1..) = from_client.read(&mut piece).await {
-        if piece[..length].starts_with(begin.as_bytes()) {
+        if parts.iter().all(|part| String::from_utf8_lossy(&piece[..length]).contains(part)) {
             let (release, released) = oneshot::channel();
             answer.has_begun.store(false, Ordering::Release);
             // If the test has ended, the request is forwarded.

@@ -23,7 +23,7 @@ async fn value_of(browser: &Browser<'_>, id: &str) -> Value {
 #[tokio::test]
 async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromium() {
     let (service, driver) = (start_shop().await, Driver::new(Engine::Chromium));
-    let proxy = HoldingProxy::start(&service.shop.url("frontend"), "POST /checkout?").await;
+    let proxy = HoldingProxy::start(&service.shop.url("frontend"), &["POST /checkout?"]).await;
     let browser = driver.browser().await;
     browser.opens(&format!("{}{CHECKOUT}", proxy.url())).await;
     browser.wait_for_script().await;

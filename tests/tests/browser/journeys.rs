@@ -264,7 +264,7 @@ async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine, way: Way)
         if report.integer("/detail/units_held") > 0 { Ok(()) } else { Err(report.text) }
     })
     .await;
-    let proxy = HoldingProxy::start(&shop.url("frontend"), "POST /checkout ").await;
+    let proxy = HoldingProxy::start(&shop.url("frontend"), &["POST /checkout ", "text/html"]).await;
     let browser = way.browser(&driver).await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
         let (left, stored) = (left(&shop, 1).await, shop.orders("orderA").await.expect("an answer"));

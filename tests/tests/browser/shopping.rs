@@ -116,7 +116,7 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
     browser.clicks("#mend-1").await;
     browser.says("#order", "Place order (€200.00 to pay)").await;
     browser.assert_accessible("checkout").await;
-    browser.clicks("main a[href^='/sign-in']").await;
+    browser.clicks("main button[value='sign-in']").await;
     browser.types("#email", "ada@example.org").await;
     browser.types("#password", "battery staple").await;
     browser.clicks(".ask button").await;

@@ -24,7 +24,7 @@ async fn import_list(service: &Service, file: &str, supplier_and_flags: &[&str])
 async fn a_repeated_batch_counts_its_books() {
     let shop = Cluster::builder().start().await;
     let catalog = shop.url("catalogA");
-    let proxy = HoldingProxy::start(&catalog, "POST /internal/import HTTP").await;
+    let proxy = HoldingProxy::start(&catalog, &["POST /internal/import HTTP"]).await;
     let port = |url: &str| format!("catalogA_port={}", url.rsplit(':').next().expect("a port"));
     let env_cfg = beside(&shop, "proxied.cfg");
     let lines = fs::read_to_string(shop.files().env_cfg()).expect("read");

@@ -24,14 +24,11 @@ async fn a_withdrawal_is_not_confirmed_until_the_standby_has_it() {
     let bought = operator.buys("orderA", 1, 1, "first").await.expect("it is sold");
     assert_eq!(bought.copies, 2);
     let order = format!("/internal/orders/{}", bought.uuid);
-    let pack = operator
-        .as_replica(Method::POST, "orderA", &format!("{order}/step"))
-        .json(&json!({"to": "packed", "by": "", "lines": []}));
-    Answer::to(pack).await.has_status(200);
-    let withdraw = || {
-        let request = operator.as_replica(Method::POST, "orderA", &format!("{order}/event"));
-        request.json(&json!({"withdraw": [{"lines": [{"item": 1, "copies": 0}]}, ""]})).timeout(Duration::from_mins(2))
-    };
+    let post = |path| operator.as_replica(Method::POST, "orderA", path);
+    let pack = json!({"order": bought.uuid, "to": "packed", "by": "", "lines": []});
+    Answer::to(post("/internal/orders/step").json(&pack)).await.has_status(200);
+    let event = json!({"order": bought.uuid, "event": {"withdraw": [{"lines": [{"item": 1, "copies": 0}]}, ""]}});
+    let withdraw = || post("/internal/orders/event").json(&event).timeout(Duration::from_mins(2));
     let read = async || Answer::to(operator.as_replica(Method::GET, "orderA", &order)).await;
     // No write of the background may be the one that waits.
     wait_for_row(&database, "select 1 from bookend_order.compared join bookend_catalog.head using (actor, seq)").await;
