@@ -6,4 +6,4 @@ navigator.serviceWorker?.register('/sw.js').catch(() => {
 });
 
 // Back and a reload must load the basket, not send its code again.
-if (location.pathname === '/cart/code') history.replaceState(null, '', `/cart${location.hash}`);
+if (location.pathname === '/cart/code') history.replaceState(null, '');
