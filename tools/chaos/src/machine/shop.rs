@@ -47,7 +47,9 @@ pub(crate) struct MachineShop {
 
 impl MachineShop {
     pub(crate) async fn open(plan: &Plan) -> Result<Self, ChaosError> {
-        let files = TemporaryShop::new(&REPLICAS, "alarm_after=1s\n").during("making the files of the shop")?;
+        // A backup that meets the full disk rightly leaves an alarm until its next attempt, 15 minutes later.
+        let settings = "alarm_after=1s\nbackup_every=off\n";
+        let files = TemporaryShop::new(&REPLICAS, settings).during("making the files of the shop")?;
         fs::write(files.folder().join("books.csv"), files::books(&[(1, 500_000)].into()))
             .during("writing the books")?;
         let data = files.data();
@@ -134,7 +136,7 @@ impl MachineShop {
     /// Runs `bookend down`, and returns the replicas that still answer.
     pub(super) async fn close(&self) -> Result<Vec<String>, ChaosError> {
         self.bookend(&["down"]).await?;
-        files::copy(&self.files.data().join("logs"), &self.logs).during("keeping the logs")?;
+        files::append_logs(&self.files.data().join("logs"), &self.logs).during("keeping the logs")?;
         let answers = |name: &&str| TcpStream::connect((Ipv4Addr::LOCALHOST, self.files.port(name))).is_ok();
         Ok(REPLICAS.into_iter().filter(answers).map(str::to_owned).collect())
     }

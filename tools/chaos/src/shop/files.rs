@@ -49,6 +49,17 @@ pub(crate) fn copy(from: &Path, to: &Path) -> io::Result<()> {
     Ok(())
 }
 
+/// Appends each log in the directory `from` to the file of the same name in `to`.
+pub(crate) fn append_logs(from: &Path, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(to)?;
+    for log in fs::read_dir(from)? {
+        let log = log?;
+        let mut target = File::options().create(true).append(true).open(to.join(log.file_name()))?;
+        io::copy(&mut File::open(log.path())?, &mut target)?;
+    }
+    Ok(())
+}
+
 /// Copies a file with a sync after every few megabytes: writing hundreds of megabytes at once would delay the commits of
 /// all other replicas.
 fn copy_file(from: &Path, to: &Path) -> io::Result<()> {
