@@ -35,7 +35,8 @@ impl Shop {
         self.warn_of_failed_renewal(roster);
         let stranded = self.stranded(roster).await;
         self.raise(&stranded);
-        !lines.is_empty() || stranded.units > 0
+        let holds_sales = self.describe_check(roster).await;
+        !lines.is_empty() || stranded.units > 0 || holds_sales
     }
 
     /// Prints the file and the cause if a frontend of this machine has an unfit certificate. The frontend starts nevertheless,
@@ -75,9 +76,10 @@ impl Shop {
             alarm = self.stranded(roster).await;
         }
         if was_settling && alarm.units == 0 {
-            say("The units from the replaced data can be sold again.");
+            say("The units from the replaced data have been taken over.");
         }
         self.raise(&alarm);
+        self.describe_check(roster).await;
     }
 
     /// Prints the alarm, with a command that can be pasted into any shell.

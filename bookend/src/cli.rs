@@ -113,7 +113,7 @@ enum Command {
         /// The replica, such as catalogB
         replica: ReplicaName,
     },
-    /// Add a machine to an existing shop, or start this machine's replicas at boot
+    /// Add a machine to an existing shop, take a lost one out, or start this machine's replicas at boot
     #[command(subcommand)]
     Host(Host),
     /// Back up the whole shop to one file while it stays open, and verify the file
@@ -134,6 +134,14 @@ enum Command {
     /// Uses the existing env.cfg if there is one. Otherwise it uses the backup's, and puts all replicas on this machine unless
     /// the others respond over SSH. If the file is damaged, nothing is changed. If a restore is interrupted, run it again.
     Restore(crate::restore::RestoreArgs),
+    /// Finish checking the shop after a restore or a loss of data, like the button on the desk's Today page
+    ///
+    /// Titles that have not been counted go back on sale, their waiting orders are confirmed, and gift cards pay again.
+    Checked {
+        /// Your name, for the record of changes
+        #[arg(long, value_name = "NAME", default_value = "checked")]
+        by: domain::OperatorName,
+    },
     /// Go back to the program and the data from before the last update. Shows what would be lost and asks for confirmation
     Rollback(crate::rollback::RollbackArgs),
     /// Import your till's sales from a CSV or Excel file
@@ -202,6 +210,11 @@ enum Host {
         /// The address of the machine in env.cfg
         address: config::Host,
     },
+    /// Take a machine that is gone for good out of the shop; no replacement is needed
+    ///
+    /// The other machines take over its copies, orders and accounts, and restart without it. The shop is then checking: see the
+    /// desk's Today page. If the command is interrupted, run it again.
+    Lost(crate::lost_machine::LostMachineArgs),
     /// Choose whether this machine's replicas start at boot
     ///
     /// With `on`, they start at every boot between `bookend up` and `bookend down`, and keep their environment variables. This
@@ -257,8 +270,8 @@ enum Store {
     },
     /// Go back to the data from before a move, if the new location is lost or was never used; the shop has to be closed
     ///
-    /// Acts on the data that env.cfg points to. Everything since the move is lost: those orders are gone, and their copies go
-    /// back on sale. Never use the data at the new location afterwards.
+    /// Acts on the data that env.cfg points to. Everything since the move is lost: those orders are gone, and the rules of
+    /// a restore apply. Never use the data at the new location afterwards.
     Reopen {
         /// Confirm that the data may be outdated
         #[arg(long, required = true)]
@@ -266,12 +279,12 @@ enum Store {
     },
     /// Prepare a PostgreSQL database that was restored from a backup; the shop has to be closed
     ///
-    /// Skips the order numbers that may have been issued since the backup, starts new invoice series, and clears the alarm. Run
-    /// it on one machine after every restore, even if there is no alarm. It is safe to repeat.
+    /// Skips the order numbers that may have been issued since the backup, starts new invoice series, and clears the alarm. The shop
+    /// is then checking. Run it on one machine after every restore, even if there is no alarm. It is safe to repeat.
     Restored,
     /// Go on with data that is out of date, such as that of an old snapshot of the server; the shop has to be closed
     ///
-    /// The rules of a restore apply: order numbers jump ahead, invoices start a new series, and you have to count the stock. To
+    /// The rules of a restore apply: order numbers jump ahead, invoices start a new series, and the shop is checking. To
     /// get the lost orders back instead, restore the off-site copy. If the command is interrupted, run it again.
     AcceptLoss,
 }
@@ -310,7 +323,12 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Down { .. } | Command::Logs(_) | Command::Kill { .. } => {
             wrong_folder::directions(&shop).into_iter().for_each(out::warn);
         }
-        Command::Reload { .. } | Command::Status { .. } | Command::Backup(_) | Command::TillSales(_) => {
+        Command::Reload { .. }
+        | Command::Status { .. }
+        | Command::Backup(_)
+        | Command::TillSales(_)
+        | Command::Checked { .. }
+        | Command::Host(Host::Lost(_)) => {
             if let Some(directions) = wrong_folder::directions(&shop) {
                 return Err(Fatal::Usage(directions));
             }
@@ -319,7 +337,13 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
     }
     if matches!(
         command,
-        Command::Reload { .. } | Command::Backup(_) | Command::Secrets(_) | Command::Store(_) | Command::TillSales(_)
+        Command::Reload { .. }
+            | Command::Backup(_)
+            | Command::Secrets(_)
+            | Command::Store(_)
+            | Command::TillSales(_)
+            | Command::Checked { .. }
+            | Command::Host(Host::Lost(_))
     ) {
         crate::other_version::pass_on(&shop, std::env::args_os().skip(1))?;
     }
@@ -339,6 +363,8 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Logs(arguments) => logs::logs(&shop, &arguments).await?,
         Command::Kill { replica } => stop::kill(&shop, &replica).await?,
         Command::Host(Host::Add { address }) => join::add(&shop, &address).await?,
+        Command::Host(Host::Lost(arguments)) => crate::lost_machine::take_out(&mut shop, arguments).await?,
+        Command::Checked { by } => crate::checked::checked(&shop, by).await?,
         Command::Host(Host::Autostart { choice }) => autostart::choose(&mut shop, choice)?,
         Command::Host(Host::Invite { port }) => join::invite(&shop, port).await?,
         Command::Host(Host::Join { code }) => join::join(&mut shop, &code).await?,

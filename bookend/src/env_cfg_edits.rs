@@ -11,8 +11,9 @@ pub(crate) fn on_one_machine(text: &str) -> String {
         let digits = value.trim_start_matches(['"', '\'', ' ', '\t']).split(|c: char| !c.is_ascii_digit()).next()?;
         Some((replica(key, "_port")?, digits.parse::<u16>().ok()?))
     };
-    let first_frontend = Tier::Frontend.first();
     let ports: Vec<(ReplicaName, u16)> = lines(text).filter_map(port).collect();
+    let frontends = ports.iter().map(|(name, _)| name).filter(|name| name.tier() == Tier::Frontend);
+    let first_frontend = frontends.min_by_key(|name| name.as_str()).cloned().unwrap_or_else(|| Tier::Frontend.first());
     let mut named: BTreeSet<u16> = ports.iter().map(|(_, port)| *port).collect();
     // Customers know the port of the first frontend.
     let mut taken: BTreeSet<u16> =

@@ -83,6 +83,7 @@ pub(crate) fn prepare_here(
     may_need_opening_stock: bool,
 ) -> Result<(Vec<Member>, Vec<Before>), Fatal> {
     shop.reject_unfinished_rollback()?;
+    shop.reject_unfinished_reopening()?;
     let mut here = shop.members_here(roster)?;
     here.retain(|member| how.includes(member));
     let before = shop.processes(&here, how.supervise);

@@ -17,3 +17,8 @@ pub(crate) fn say_of(replica: impl Display, line: impl Display) {
 pub(crate) fn warn(line: impl Display) {
     drop(writeln!(io::stderr(), "{line}"));
 }
+
+/// Reads a line from standard input, and returns whether it says yes.
+pub(crate) fn reads_yes() -> bool {
+    io::stdin().lines().next().and_then(Result::ok).is_some_and(|line| line.trim().eq_ignore_ascii_case("yes"))
+}

@@ -12,6 +12,7 @@ use crate::shop::{Shop, failed};
 use crate::stop::STOPS_WITHIN;
 use clap::ValueEnum;
 use config::{Member, ReplicaName, Roster, Tier};
+use futures::future::join_all;
 use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
 use std::time::{Duration, Instant};
@@ -94,7 +95,7 @@ pub(crate) async fn run_step(shop: &mut Shop, step: ReloadStep, named: &[Replica
         let name = &member.name;
         let is_old = *before != Before::Stopped && shop.has_another_env_cfg(&roster, member).await;
         if named.contains(name) || (is_old && (step == ReloadStep::Tiers || frontends > 1)) {
-            shop.restart(member).await?;
+            shop.restart(std::slice::from_ref(member)).await?;
         } else if is_old {
             let advice = "is the only frontend and is still using the old list of replicas";
             say_of(
@@ -111,8 +112,30 @@ impl Shop {
         self.state(member).await.is_ok_and(|state| state.roster != roster.digest())
     }
 
-    /// Restarts a replica, and waits until it is ready.
-    async fn restart(&self, member: &Member) -> Result<(), Fatal> {
+    /// Restarts replicas of this machine at the same moment, which closes the shop until they are ready.
+    pub(crate) async fn restart_together(&self, members: &[Member]) -> Result<(), Fatal> {
+        let _lock = self.lock()?;
+        self.announce_closing(|catalog| members.contains(catalog)).await;
+        self.restart(members).await
+    }
+
+    /// Restarts replicas, and waits until they are ready.
+    async fn restart(&self, members: &[Member]) -> Result<(), Fatal> {
+        join_all(members.iter().map(|member| self.replace_process(member)))
+            .await
+            .into_iter()
+            .collect::<Result<(), _>>()?;
+        if !self.until_ready(members, READY_WITHIN).await {
+            let names = Vec::from_iter(members.iter().map(|member| member.name.as_str())).join(" or ");
+            return Err(Fatal::Failed(format!("{names} is not ready; no other replica was restarted")));
+        }
+        for Member { name, .. } in members {
+            say_of(name, format_args!("restarted (pid {})", self.run_dir.replica(name).unwrap_or_default()));
+        }
+        Ok(())
+    }
+
+    async fn replace_process(&self, member: &Member) -> Result<(), Fatal> {
         let name = &member.name;
         let Some(old) = self.run_dir.replica(name) else {
             return Err(Fatal::Failed(format!("{name} is not running: `bookend up` starts it")));
@@ -137,10 +160,6 @@ impl Shop {
         while self.run_dir.replica(name).is_none() && began.elapsed() < READY_WITHIN {
             tokio::time::sleep(POLL).await;
         }
-        if !self.until_ready(std::slice::from_ref(member), READY_WITHIN).await {
-            return Err(Fatal::Failed(format!("{name} is not ready; no other replica was restarted")));
-        }
-        say_of(name, format_args!("restarted (pid {})", self.run_dir.replica(name).unwrap_or_default()));
         Ok(())
     }
 }

@@ -47,14 +47,9 @@ const MAX_RECOVERY_BYTES: u64 = 64 << 10;
 const RECENT_MS: u64 = 5 * MINUTE_MS;
 
 pub(crate) const AFTER_RESTORE: &str = "
-What happened after the backup is not in the shop:
-  - Copies that were sold since are in stock again, and deliveries are missing. Count your stock.
-  - Look for later orders, invoices and payments in your mailbox, on paper, and at your bank or Stripe.
-    If you have a newer recovery file or the old data folder, they may be there too: see docs/server/restore.md.
-    The notice on the desk's Today page leads to a list of the Stripe payments that have no order.
-  - Changes to books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
-  - The off-site copy uses the bucket and the recovery file from that time. Check both at the desk, under Settings, Backups.
-Restored orders are not cancelled as overdue until you dismiss the notice on the desk's Today page, except those to be paid online.
+Later changes are not in the shop, so it will be checking: customers can order, but their orders wait until you have counted the
+titles, and gift cards are frozen. The desk's Today page lists what to do. Its button ends the check, and so does `bookend checked`.
+If you have a newer recovery file or the old data folder, the missing orders may be there: see docs/server/restore.md.
 Order numbers jump ahead, and invoices start a new series, so that no number is issued twice.
 
 Next: bookend up

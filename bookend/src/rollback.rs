@@ -143,5 +143,5 @@ async fn find_loss(shop: &Shop, header: &Header, arguments: &RollbackArgs) -> Re
 
 fn is_confirmed() -> bool {
     say("Type yes to roll back:");
-    std::io::stdin().lines().next().and_then(Result::ok).is_some_and(|line| line.trim().eq_ignore_ascii_case("yes"))
+    crate::out::reads_yes()
 }

@@ -20,6 +20,17 @@ impl Shop {
         self.paths.has_secrets()
     }
 
+    pub(crate) fn unfinished_reopening(&self) -> std::path::PathBuf {
+        self.paths.root().join("reopening")
+    }
+
+    pub(crate) fn reject_unfinished_reopening(&self) -> Result<(), Fatal> {
+        if self.unfinished_reopening().exists() {
+            return Err(Fatal::Usage("`bookend store reopen` was interrupted: run it again".into()));
+        }
+        Ok(())
+    }
+
     pub(crate) fn reject_unfinished_restore(&self) -> Result<(), Fatal> {
         if self.interim_backup().exists() {
             return Err(Fatal::Usage("`bookend store accept-loss` was interrupted: run it again".into()));

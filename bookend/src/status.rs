@@ -12,6 +12,7 @@ use serve::command_line::Fatal;
 use serve::health::Ready;
 use std::process::ExitCode;
 use std::time::Duration;
+use wire::readiness::JournalDetail;
 
 /// Prints a line for each replica and each alarm. The exit status is 0 only if all are ready and there is no alarm. With `--here`,
 /// alarms do not count: it is the health check of containers, and a restart ends no alarm.
@@ -77,13 +78,24 @@ impl Shop {
         });
     }
 
+    /// Returns why a replica can't work. It stays ready while PostgreSQL fails, because no other replica could do better.
+    async fn fault_of(&self, member: &Member) -> Option<String> {
+        let fails =
+            async || self.state(member).await.is_ok_and(|state| JournalDetail::from_json(&state.detail).database_fails);
+        match self.not_ready(member).await {
+            // With `--here`, this is the health check of a container, and a restart would not help.
+            None if !self.only_here && fails().await => Some("PostgreSQL does not answer, or takes no writes".into()),
+            reason => reason,
+        }
+    }
+
     async fn describe(&self, member: &Member, ready_catalogs: &[Ready]) -> (String, bool) {
         let (name, url) = (&member.name, member.url());
         let is_supervised = self.run_dir.supervisor(name).is_some();
         let line = |pid: &str, uptime: &str, state: &str| format!("{name:<10} {pid:<8} {url:<28} {uptime:<12} {state}");
         let stopped = stand_in(ready_catalogs, name).map(|stand_in| format!("stopped, and {stand_in} stands in"));
         if !self.is_on_this_machine(member) {
-            let reason = self.not_ready(member).await;
+            let reason = self.fault_of(member).await;
             let state = reason.as_ref().map_or_else(|| "ready".into(), |error| format!("not ready: {error}"));
             let state = stopped.filter(|_| reason.is_some()).unwrap_or(state);
             return (line("-", "-", &format!("{state} (another machine)")), reason.is_none());
@@ -91,7 +103,9 @@ impl Shop {
         let Some(pid) = self.run_dir.replica(name) else {
             // A container runs its replica without the launcher.
             if !is_supervised && self.not_ready(member).await.is_none() {
-                return (line("-", "-", "ready (not started by `bookend up`)"), true);
+                let fault = self.fault_of(member).await;
+                let state = fault.as_ref().map_or_else(|| "ready".into(), |fault| format!("not ready: {fault}"));
+                return (line("-", "-", &format!("{state} (not started by `bookend up`)")), fault.is_none());
             }
             let is_missed = name.tier() == Tier::Catalog && !ready_catalogs.is_empty();
             let state = match &stopped {
@@ -104,7 +118,7 @@ impl Shop {
         };
         let uptime = self.state(member).await.map(|state| Duration::from_secs(state.uptime_ms / 1000));
         let uptime = uptime.map_or_else(|_| "-".into(), domain::calendar::duration_text);
-        let reason = self.not_ready(member).await;
+        let reason = self.fault_of(member).await;
         let mut state = reason.as_ref().map_or_else(|| "ready".into(), |error| format!("not ready: {error}"));
         if !is_supervised {
             state += " (unsupervised)";

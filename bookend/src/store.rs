@@ -3,6 +3,7 @@
 use crate::data_checks::{blocking, kinds};
 use crate::database::reject_unsafe_postgres;
 use crate::out::say;
+use crate::restored::{record_outdated_data, renew_numbers};
 use crate::shop::{Shop, failed};
 use config::{NotAStore, StoreAddress, Tier};
 use replica::StoreCopy;
@@ -77,18 +78,36 @@ pub(crate) async fn copy(shop: &Shop, from: Option<Location>, to: Location) -> R
     Ok(())
 }
 
-/// Removes the marks of a move from the data that env.cfg names.
+/// Removes the marks of a move from the data that env.cfg names. That data lacks everything since, as after a restore.
 pub(crate) async fn reopen(shop: &Shop) -> Result<(), Fatal> {
+    const COMMAND: &str = "store reopen";
     let roster = shop.roster()?;
     shop.run_dir.create().map_err(failed)?;
-    let _lock = shop.lock_closed(&roster).await?;
+    let lock = shop.lock_closed(&roster).await?;
     let places = shop.places(&roster);
+    // Until the loss is recorded, this mark takes the place of those that are removed.
+    let mark = shop.unfinished_reopening();
+    let was_interrupted = mark.exists();
+    std::fs::write(&mark, "").map_err(failed)?;
     let reopened: Vec<bool> = blocking(move || places.iter().map(replica::DataPlace::reopen).collect()).await?;
-    say(if reopened.contains(&true) {
-        "The shop can use this data again: run `bookend up`. Count the stock if any books were sold since the move, \
-         and never use the data at the new location."
+    if !reopened.contains(&true) && !was_interrupted {
+        say("The data that env.cfg points to was not moved; nothing was changed.");
+        return std::fs::remove_file(&mark).map_err(failed);
+    }
+    say("The shop can use this data again. Never use the data at the new location.");
+    if let Some(address) = roster.store() {
+        renew_numbers(shop, &roster, address, COMMAND).await?;
+    } else if roster.spans_machines() {
+        let now = domain::UnixMs(serve::clock::now_ms());
+        for catalog in roster.in_tier(Tier::Catalog).filter(|catalog| shop.is_on_this_machine(catalog)) {
+            record_outdated_data(shop, catalog, now, COMMAND).await?;
+        }
     } else {
-        "The data that env.cfg points to was not moved; nothing was changed."
-    });
-    Ok(())
+        drop(lock);
+        let advice = "To finish, run `bookend store accept-loss`";
+        crate::offsite_copy::accept_loss(shop).await.map_err(|error| failed(format!("{error}.\n{advice}")))?;
+        return if mark.exists() { std::fs::remove_file(&mark).map_err(failed) } else { Ok(()) };
+    }
+    say(crate::restore::AFTER_RESTORE);
+    std::fs::remove_file(&mark).map_err(failed)
 }

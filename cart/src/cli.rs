@@ -8,6 +8,8 @@ mod map;
 mod newcomer;
 mod replicas;
 
+pub use layout::give_up;
+
 use crate::serve::Origin;
 use crate::store::KIND;
 use change::Change;

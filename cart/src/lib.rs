@@ -31,7 +31,7 @@ mod serve;
 mod store;
 mod transfer;
 
-pub use cli::{execute, run};
+pub use cli::{execute, give_up, run};
 pub use loader::CartLoader;
 pub use store::KIND;
 pub use transfer::copy_store;

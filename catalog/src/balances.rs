@@ -4,6 +4,7 @@
 //! handed over, so spreading them would keep no card usable. Catalogs that share a PostgreSQL have no peers: each of them decides,
 //! and the database keeps them apart.
 
+use crate::checking::reject_unsettled_loss;
 use crate::peers::Peers;
 use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::{OrderId, Problem, ProblemKind, timeouts};
@@ -29,6 +30,10 @@ pub(crate) async fn change(
     read_all_journals(peers).await?;
     // The journals may name a catalog that was unknown here.
     let first = check_role(peers).await?;
+    reject_unsettled_loss(peers, ProblemKind::BalancesUnavailable).await?;
+    if request.changes.iter().any(|(_, change)| change.is_spending()) {
+        reject_frozen_balances(peers).await?;
+    }
     if let Some(order) = request.cancelled_order {
         check_cancellation(peers, order).await?;
     }
@@ -51,8 +56,19 @@ pub(crate) async fn change(
 }
 
 pub(crate) async fn read(peers: &Peers, ids: Vec<BalanceId>) -> Result<BalanceStates, Problem> {
-    let is_available = read_all_journals(peers).await.is_ok() && find_decider(peers).await.is_ok();
+    let is_available = read_all_journals(peers).await.is_ok()
+        && find_decider(peers).await.is_ok()
+        && reject_unsettled_loss(peers, ProblemKind::BalancesUnavailable).await.is_ok()
+        && reject_frozen_balances(peers).await.is_ok();
     Ok(BalanceStates { balances: peers.store.balances(ids).await?, is_available })
+}
+
+async fn reject_frozen_balances(peers: &Peers) -> Result<(), Problem> {
+    if !peers.store.losses().await?.freezes_cards() {
+        return Ok(());
+    }
+    let detail = "Gift cards are frozen after a loss of data, until an administrator ends the check on Today.";
+    Err(Problem::definite(ProblemKind::BalancesUnavailable, detail))
 }
 
 /// Fails unless this catalog decides. Returns the name of the catalog whose work that is.

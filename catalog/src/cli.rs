@@ -12,6 +12,8 @@ mod progress;
 mod restore;
 mod retire;
 
+pub use retire::retire_with_machine;
+
 use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED};
 use anstream::println;

@@ -76,6 +76,7 @@ impl Counting {
 
         let references = books.iter().map(|(item, count)| count_reference(&key, *item, *count)).collect();
         let used = self.seller.peers.store.used_references(references).await?;
+        let supplies = self.supplies(books.keys().copied().collect()).await?;
         let shelves = self.shelves(books.keys().copied().collect()).await?;
 
         let mut outcomes = BTreeMap::new();
@@ -95,7 +96,8 @@ impl Counting {
                 // First, because a repetition stops at the reference of the command.
                 self.record_losses(item, booked.missing(), &cause, duty).await?;
                 let is_promised = promise_after(count, booked.before);
-                let command = Command::BookCount { item, difference: booked.difference(), is_promised, reference };
+                let (difference, supply) = (booked.difference(), supplies.get(&item).copied());
+                let command = Command::BookCount { item, difference, is_promised, supply, reference };
                 commands.insert(item, command.caused(cause.clone()));
             }
             outcomes.insert(item, outcome);
@@ -104,6 +106,13 @@ impl Counting {
         outcomes.extend(failures.into_iter().map(|(item, problem)| (item, CountOutcome::Failed(Box::new(problem)))));
         self.record_shortages(&outcomes, &cause).await;
         Ok(outcomes)
+    }
+
+    /// Catalogs that share a database may both take a count while one of them stops or returns. The `turn` is then not enough.
+    async fn supplies(&self, items: Vec<ItemId>) -> Result<BTreeMap<ItemId, i128>, ReadError> {
+        let peers = &self.seller.peers;
+        let books = if peers.replica.is_shared() { peers.store.books(items).await? } else { Vec::new() };
+        Ok(books.iter().map(|book| (book.state.id, book.supply())).collect())
     }
 
     /// Adds or removes copies, once for each reference.

@@ -71,6 +71,10 @@ impl Handovers {
     /// Hands this catalog's work to a peer, if one takes it. Runs once, when the process is told to stop.
     pub(crate) async fn hand_over(&self) {
         self.is_stopping.store(true, Ordering::SeqCst);
+        if self.peers.replica.is_shared() && self.peers.catalogs.len() > 1 && self.is_available() {
+            // The others have all data. Callers only have to learn that this catalog is leaving.
+            return self.readiness.drain(self.peers.fleet.round_trip()).await;
+        }
         if self.peers.fleet.members().is_empty() || !self.is_available() {
             return;
         }

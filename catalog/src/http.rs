@@ -4,6 +4,7 @@ mod archive;
 mod balances;
 mod book_form;
 mod changes;
+mod checking;
 mod counts;
 mod covers;
 mod currency;
@@ -18,6 +19,7 @@ mod sales;
 mod search;
 mod supplier_lists;
 
+use crate::checking::Checking;
 use crate::counting::Counting;
 use crate::currency::Currency;
 use crate::finder::Finder;
@@ -42,6 +44,7 @@ const FORM_BYTES: usize = 256 << 10;
 pub(crate) struct AppState {
     pub(crate) seller: Seller,
     pub(crate) counting: Counting,
+    pub(crate) checking: Checking,
     pub(crate) store: Store,
     pub(crate) peers: Peers,
     pub(crate) retirements: Retirements,
@@ -176,5 +179,10 @@ fn operators() -> Vec<Endpoint> {
         handle(currency::choose),
         handle(retirement::turn),
         handle(retirement::stranded),
+        handle(checking::read),
+        handle(checking::doubts).body_up_to(BATCH_BYTES),
+        handle(checking::begin),
+        handle(checking::rebook).body_up_to(BATCH_BYTES),
+        handle(checking::end),
     ]
 }

@@ -2,11 +2,12 @@
 //!
 //! The pure crate `stock` decides, and `book_files` reads and writes CSV, Excel and ONIX. This crate has [`seller`], for sales that
 //! need other replicas; [`counting`], for counts of the shelf; [`spread`], which rebalances the stock; [`handover`], for planned
-//! stops; [`retirement`], which takes over the units of lost replicas; [`finder`], the search index; [`covers`], images of covers;
-//! [`imports`], imports from the desk; [`http`], the endpoints; [`currency`], the shop's currency; [`store`], the data;
-//! [`transfer`], which copies them to another database; and [`cli`], the commands.
+//! stops; [`retirement`], which takes over the units of lost replicas; [`checking`], for the time after a loss; [`finder`], the search
+//! index; [`covers`], images of covers; [`imports`], imports from the desk; [`http`], the endpoints; [`currency`], the shop's currency;
+//! [`store`], the data; [`transfer`], which copies them to another database; and [`cli`], the commands.
 
 mod balances;
+mod checking;
 mod cli;
 mod counting;
 mod covers;
@@ -31,10 +32,10 @@ mod supplier_lists;
 mod totals;
 mod transfer;
 
-pub use cli::{execute, run};
+pub use cli::{execute, retire_with_machine, run};
 pub use currency::check_currency;
 pub use loader::{CatalogLoader, LaterSales, LoadedCatalog};
-pub use restored::skip_order_numbers;
+pub use restored::record_outdated_data;
 pub use store::KIND;
 pub use supplier_lists::SupplierLists;
 pub use transfer::copy_store;

@@ -8,6 +8,7 @@ use crate::transfer::{problem, take_over};
 use ::serve::clock;
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use backup::Row;
+use domain::check::Loss;
 use domain::sale::RecordedSale;
 use domain::{Cause, ChangeKind, ItemId, OrderNumber};
 use futures::future::try_join_all;
@@ -62,13 +63,14 @@ impl CatalogLoader {
         self.0.wait(try_join_all(keep)).map(drop).map_err(|error| problem(&error.problem()))
     }
 
-    /// Makes all units sellable, skips the order numbers since the backup, and closes the data. `last_sales` are the sales that
-    /// only orders name.
+    /// Records the `loss`, takes over all units, skips the order numbers since the backup, and closes the data. `last_sales` are
+    /// the sales that only orders name.
     pub fn finish(
         self,
         currency: Option<&serde_json::Value>,
         last_sales: &[RecordedSale],
         later: &LaterSales,
+        loss: Option<Loss>,
     ) -> Result<LoadedCatalog, Fatal> {
         let Self(copied) = self;
         let store = Store::from_replica(&copied.replica);
@@ -79,6 +81,11 @@ impl CatalogLoader {
         copied
             .wait(skip(&copied.replica, later.highest_number.map(OrderNumber), COMMAND))
             .map_err(|error| problem(&error.problem()))?;
+        if let Some(loss) = loss {
+            copied
+                .wait(copied.replica.execute(Command::BeginCheck(loss)))
+                .map_err(|error| problem(&error.problem()))?;
+        }
         take_over(&copied, &store, last_sales, COMMAND)?;
         settle_debts(&copied, &store, me)?;
         let shortfalls = remove_copies(&copied, &store, &later.copies, me)?;

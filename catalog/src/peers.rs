@@ -131,6 +131,16 @@ impl Peers {
         self.peer(name).is_none() || self.replica.actor_of(name).is_some_and(|now| now != actor)
     }
 
+    /// Whether each catalog of the shop has begun one of these journals.
+    pub(crate) fn has_every_catalog<'a>(
+        &self,
+        journals: impl Iterator<Item = &'a ActorId>,
+        incarnations: &BTreeMap<ActorId, String>,
+    ) -> bool {
+        let names: Vec<&String> = journals.filter_map(|journal| incarnations.get(journal)).collect();
+        self.catalogs.iter().all(|catalog| names.iter().any(|name| *name == catalog.name.as_str()))
+    }
+
     /// The home of `item` among all replicas in env.cfg, up or not.
     pub(crate) fn home_of(&self, item: ItemId) -> &Member {
         let catalogs = self.fleet.members().iter().chain([&self.me]);

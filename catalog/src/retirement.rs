@@ -1,14 +1,15 @@
 //! Takes over the units of actors that will never write again, such as those of a lost disk or a removed replica.
 //!
 //! All replicas are read first, and nothing is written if a unit could be sold twice ([`mod@plan`]). Then the retirement
-//! ends the journals, adopts the sales that only orders name, and inherits the remaining units. The order matters: units can't
-//! be sold before they are inherited. Every step can be repeated without effect, so an interrupted retirement is simply run
-//! again.
+//! records the [`loss`], ends the journals, adopts the sales and steps that only orders name, and inherits the remaining units. The
+//! order matters: units can't be sold before they are inherited. Every step can be repeated without effect, so an interrupted
+//! retirement is simply run again.
 //!
 //! A stand-in that loses its data may lose the last entries of the journals that it wrote for others. Those are retired with it.
 
 mod alarm;
 mod gone;
+mod loss;
 mod plan;
 mod replaced;
 mod takeover;
@@ -22,15 +23,16 @@ use crate::handover::hand_back;
 use crate::peers::Peers;
 use crate::store::Adoption;
 use config::Member;
-use domain::{Problem, ProblemKind};
+use domain::{Problem, ProblemKind, UnixMs};
 use gone::UnusedActors;
 use journal::ActorId;
 use plan::{Plan, TakeoverInputs, plan};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
+use stock::command::Command;
 use tokio::sync::Mutex;
-use wire::evidence::one_for_each_order;
+use wire::evidence::{LastSalesRequest, one_for_each_order};
 use wire::handover::HandBack;
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
@@ -74,11 +76,12 @@ impl Retirements {
         if gone.group.contains(&me) && !is_retired_with_stand_in {
             return Err(refused("no replica is left to take over the units: start another catalog replica first"));
         }
-        let last_sales = self.last_sales(&gone, false).await?;
+        let (last_sales, _) = self.last_sales(&gone, request, false).await?;
         let Plan { titles, units, sales, lost_deliveries } = self.planned(&gone, &last_sales).await?;
         if request.dry_run || gone.group.is_empty() {
             return Ok(Done { actors: gone.ended(), titles, units, sales, lost_deliveries, ..Done::default() });
         }
+        let findings = gone.findings(&self.peers, request).await?;
         if is_retired_with_stand_in {
             self.peers.replica.become_new_actor().await?;
         }
@@ -86,7 +89,7 @@ impl Retirements {
             gone = self.recall_journals(&gone, request).await?;
         }
         let actors = gone.ended();
-        let (last, Plan { lost_deliveries, .. }) = self.final_sales(&gone).await?;
+        let (last, order_actors, Plan { lost_deliveries, .. }) = self.final_sales(&gone, request).await?;
         if !lost_deliveries.is_empty() {
             // After a restore, no operator sees the result of the call.
             let books = lost_deliveries.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
@@ -95,11 +98,16 @@ impl Retirements {
         let mut done = Done { actors, lost_deliveries, ..Done::default() };
         let ends = gone.ends.iter().filter(|(actor, _)| gone.group.contains(actor));
         let ends = ends.map(|(actor, end)| (*actor, *end)).collect();
-        let last = last
+        let last: Vec<_> = last
             .into_iter()
             .map(|adoption| adoption.placed)
             .filter(|placed| gone.group.contains(&placed.at.actor))
             .collect();
+        let (check, now) = (self.peers.store.losses().await?, UnixMs(serve::clock::now_ms()));
+        let resumed = findings.resumed_loss(&check, now).filter(|_| units > 0);
+        if let Some(loss) = (loss::Findings { order_actors, ..findings }).into_loss(&check, &last, now).or(resumed) {
+            self.peers.replica.execute(Command::BeginCheck(loss)).await?;
+        }
         Takeover { replica: &self.peers.replica, store: &self.peers.store }
             .run(&ends, last, &request.by, &mut done)
             .await?;
@@ -124,10 +132,14 @@ impl Retirements {
     }
 
     /// Reads the last sales again after the order replicas have stopped accepting sales of these actors, and plans with them.
-    async fn final_sales(&self, gone: &UnusedActors) -> Result<(Vec<Adoption>, Plan), Problem> {
+    async fn final_sales(
+        &self,
+        gone: &UnusedActors,
+        request: &RetirementRequest,
+    ) -> Result<(Vec<Adoption>, BTreeSet<ActorId>, Plan), Problem> {
         let last = async {
-            let last = self.last_sales(gone, true).await?;
-            self.planned(gone, &last).await.map(|plan| (last, plan))
+            let (last, order_actors) = self.last_sales(gone, request, true).await?;
+            self.planned(gone, &last).await.map(|plan| (last, order_actors, plan))
         };
         match last.await {
             Ok(last) => Ok(last),
@@ -157,16 +169,29 @@ impl Retirements {
         plan(&inputs).map_err(|error| refused(format!("nothing was taken over: {error}")))
     }
 
-    /// The sales of all unused actors that orders name but no catalog holds, without those already adopted.
-    async fn last_sales(&self, gone: &UnusedActors, close: bool) -> Result<Vec<Adoption>, Problem> {
-        let pairs = gone.ends.iter().flat_map(|end| self.orders.iter().map(move |order| (end, order)));
-        let answers = pairs.map(|((actor, end), order)| {
-            let close = close && gone.group.contains(actor);
-            gone::last_sales(&self.peers, order, *actor, *end, close)
+    /// The sales and steps of all unused actors that orders name but no catalog holds, without those already adopted. With `close`,
+    /// also the actors that no order replica uses any more.
+    async fn last_sales(
+        &self,
+        gone: &UnusedActors,
+        request: &RetirementRequest,
+        close: bool,
+    ) -> Result<(Vec<Adoption>, BTreeSet<ActorId>), Problem> {
+        let orders = || self.orders.iter().filter(|order| !request.lost_orders.contains(order.name.as_str()));
+        let pairs = gone.ends.iter().flat_map(|end| orders().map(move |order| (end, order)));
+        let answers = pairs.map(|((&actor, end), order)| {
+            let (close, lost_orders) = (close && gone.group.contains(&actor), request.lost_orders.clone());
+            gone::last_sales(
+                &self.peers,
+                order,
+                LastSalesRequest { actor, after: end.seq, from: 0, close, lost_orders },
+            )
         });
         // At the same time: a shop that often lost data has many former actors.
         let answers = futures::future::try_join_all(answers).await?;
-        Ok(self.peers.store.adoptions(one_for_each_order(answers.concat())).await?)
+        let order_actors = answers.iter().flat_map(|answer| &answer.former_actors).copied().collect();
+        let sales = one_for_each_order(answers.into_iter().flat_map(|answer| answer.sales).collect());
+        Ok((self.peers.store.adoptions(sales, &gone.ends).await?, order_actors))
     }
 
     /// Tells the order replicas to accept sales of these actors again, because nothing was written. A replica that misses this

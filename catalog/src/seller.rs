@@ -277,6 +277,7 @@ impl Seller {
             Err(error @ AdjustError::NoSuchItem { .. }) => {
                 return Err(Problem::definite(ProblemKind::NoSuchItem, error.to_string()));
             }
+            Err(error @ AdjustError::Outdated) => return Err(Problem::definite(ProblemKind::Busy, error.to_string())),
             Err(error @ AdjustError::OtherUse) => {
                 return Err(Problem::definite(ProblemKind::KeyReused, error.to_string()).at("Idempotency-Key"));
             }

@@ -1,5 +1,6 @@
 //! `catalog serve`: starts a replica, serves requests, and stops cleanly.
 
+use crate::checking::Checking;
 use crate::counting::Counting;
 use crate::covers::repair_covers;
 use crate::currency::{Currency, check_currency, named_currency};
@@ -77,6 +78,7 @@ pub(crate) async fn serve(mut config: ReplicaConfig, room: Option<SizeLimit>) ->
     let app = AppState {
         seller,
         counting,
+        checking: Checking::new(peers.clone()),
         store,
         peers: peers.clone(),
         retirements,
@@ -96,7 +98,8 @@ pub(crate) async fn serve(mut config: ReplicaConfig, room: Option<SizeLimit>) ->
     for (follower, frontend) in frontends {
         task::spawn(push_to_frontend(follower, frontend, caller.clone(), all_frontends.clone()));
     }
-    task::spawn(return_to_service(peers.clone(), stranded, currency, handovers.clone(), readiness));
+    task::spawn(app.checking.clone().keep_refreshing());
+    task::spawn(return_to_service(peers.clone(), stranded, app.checking, currency, handovers.clone(), readiness));
     task::spawn(follow_handovers(peers.clone()));
     task::spawn(retire_replaced(replaced, peers.clone()));
     let repair = task::spawn(repair_covers(peers.clone()));
@@ -118,6 +121,7 @@ pub(crate) async fn serve(mut config: ReplicaConfig, room: Option<SizeLimit>) ->
 async fn return_to_service(
     peers: Peers,
     stranded: StrandedUnits,
+    checking: Checking,
     currency: Currency,
     handovers: Handovers,
     readiness: Readiness,
@@ -146,6 +150,7 @@ async fn return_to_service(
     peers.links.finish_catch_up();
     // Counted before the replica is ready, so that `bookend up` can rely on the alarm about stranded units.
     stranded.count().await;
+    checking.refresh().await;
     // Last, because from here on no other catalog packs this one's orders.
     take_back(&handovers).await;
     readiness.release("catching-up");
@@ -155,7 +160,7 @@ async fn return_to_service(
 
 /// Adds details to `/readyz` and the about page.
 fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
-    let AppState { peers, finder, currency, supplier_lists, seller, .. } = app;
+    let AppState { peers, finder, currency, supplier_lists, seller, checking, .. } = app;
     let totals = Totals::default();
     task::spawn(totals.clone().count(peers.clone()));
     readiness.set_detail(Arc::new(move || {
@@ -169,6 +174,7 @@ fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
             has_promotion: finder.has_promotion(),
             units_held: Some(totals.units_held()),
             stranded: Some(stranded.latest()),
+            check: checking.status(),
             overdrawn_cards: Some(totals.overdrawn_cards()).filter(|cards| *cards > 0),
             currency: currency.current(),
             supplier_lists: supplier_lists.versions(),

@@ -8,14 +8,17 @@ mod conformance;
 mod offline;
 mod tables;
 
-use crate::store::tables::{balances, books, changes, covers, found_by, ids, ledger, listing, news, stranded, topics};
+use crate::store::tables::{
+    balances, books, changes, covers, doubts, found_by, ids, ledger, listing, news, stranded, topics,
+};
 use domain::balance::history::CardHistory;
 use domain::balance::{Balance, BalanceChange, BalanceId};
+use domain::check::Check;
 use domain::item::TopicCount;
 use domain::promotion::SaleLimit;
 use domain::promotion::history::PriceChange;
 use domain::sale::{ListedSale, RecordedSale, SoldLine};
-use domain::{FulfilmentStep, Isbn, ItemId, ItemState, OrderId};
+use domain::{FulfilmentStep, Isbn, ItemId, ItemState, OrderId, UnixMs};
 use journal::{ActorId, Hash, Heads};
 use replica::{Fact, ReadError, Readers, Replica};
 use sql::Data;
@@ -42,12 +45,14 @@ pub(crate) use tables::stranded::Rights;
 pub(crate) use tables::unpacked::UnpackedOrders;
 pub(crate) use tables::{CatalogTables, JOURNALLED};
 
-/// A sale, fill or release that only an order names.
+/// A sale or a step that only an order names.
 #[derive(Debug)]
 pub(crate) struct Adoption {
     pub(crate) placed: RecordedSale,
     /// The copies that no journal has as sold.
     pub(crate) lines: Vec<SoldLine>,
+    /// The copies that a journal has as sold, although they were cancelled.
+    pub(crate) freed: Vec<(ItemId, u32)>,
 }
 
 /// Reads committed data. Each method sees one snapshot. Cheap to clone.
@@ -298,14 +303,34 @@ impl Store {
             .await
     }
 
-    /// The lost sales that still need an adoption, each with the copies that it takes.
-    pub(crate) async fn adoptions(&self, lost: Vec<RecordedSale>) -> Result<Vec<Adoption>, ReadError> {
+    /// The lost sales and steps that still need an adoption. `gone` are the actors that no replica uses any more.
+    pub(crate) async fn adoptions(&self, lost: Vec<RecordedSale>, gone: &Heads) -> Result<Vec<Adoption>, ReadError> {
         let orders: Vec<OrderId> = lost.iter().map(|placed| placed.sale.order).collect();
         let sales = self.0.read(move |data| ledger::shelf_of_orders(data, &orders)).await?;
-        Ok(lost
-            .into_iter()
-            .filter_map(|placed| Some(Adoption { lines: sales.lines_to_adopt(&placed)?, placed }))
-            .collect())
+        let adoption = |placed| {
+            let lines = sales.lines_to_adopt(&placed)?;
+            Some(Adoption { lines, freed: sales.freed_units(&placed, |actor| gone.contains_key(&actor)), placed })
+        };
+        Ok(lost.into_iter().filter_map(adoption).collect())
+    }
+
+    /// The shop's losses, and how far staff have checked them.
+    pub(crate) async fn losses(&self) -> Result<Check, ReadError> {
+        self.0.read(doubts::losses).await
+    }
+
+    pub(crate) async fn check_report(&self) -> Result<wire::check::CheckReport, ReadError> {
+        self.0.read(doubts::report).await
+    }
+
+    /// Those of these titles that are in doubt.
+    pub(crate) async fn in_doubt(&self, items: BTreeSet<ItemId>) -> Result<BTreeSet<ItemId>, ReadError> {
+        self.0.read(move |data| doubts::in_doubt(data, items)).await
+    }
+
+    /// The time of the latest sale or change by these actors.
+    pub(crate) async fn last_activity(&self, actors: BTreeSet<ActorId>) -> Result<Option<UnixMs>, ReadError> {
+        self.0.read(move |data| doubts::last_activity(data, &actors)).await
     }
 
     /// The sales of these orders, and their fulfilment steps.
@@ -346,6 +371,11 @@ impl Store {
     /// The number of cards that have paid more than their value, and that staff have not blocked.
     pub(crate) async fn overdrawn_cards(&self) -> Result<u64, ReadError> {
         self.0.read(balances::overdrawn_cards).await
+    }
+
+    /// The hash of an entry, if it is here.
+    pub(crate) async fn hash_at(&self, actor: ActorId, seq: u64) -> Result<Option<Hash>, ReadError> {
+        self.0.read(move |data| replica::hash_at(data, actor, seq)).await
     }
 
     /// The replica of each actor.

@@ -13,5 +13,6 @@ pub mod start;
 
 pub use cli::{execute, run};
 pub use desk_system::DEMO_SIGN_IN_PATH;
+pub use operations::lost_machine::DONE as MACHINE_IS_OUT;
 pub use settings::{SETTINGS_KEY, ShopSettings, stored_backup_key, stored_offsite_setting};
 pub use start::endpoints;

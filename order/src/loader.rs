@@ -4,7 +4,6 @@
 use crate::store::{JOURNALLED, OrderTables, SoldBy, Store};
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use backup::Row;
-use domain::Fulfilment;
 use domain::customer::SealedCustomer;
 use domain::sale::RecordedSale;
 use futures::future::try_join_all;
@@ -58,8 +57,7 @@ impl OrderLoader {
             let mut from = Some(end);
             while let Some(after) = from {
                 let SoldBy { orders, next } = copied.wait(store.sold_by(actor, after, PAGE_SIZE))?;
-                let open = orders.iter().filter(|stored| stored.order.fulfilment() != Fulfilment::Cancelled);
-                last_sales.extend(open.filter_map(|stored| lost_sale(stored, actor, end)));
+                last_sales.extend(orders.iter().filter_map(|stored| lost_sale(stored, actor, end)));
                 from = next;
             }
         }

@@ -1,9 +1,13 @@
 //! Commands of `bookend` that must succeed, among them backup and restore.
 
-use crate::Cluster;
+use crate::service::until_status;
+use crate::{Answer, Cluster};
+use reqwest::Method;
+use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 use std::process::Output;
+use uuid::Uuid;
 
 /// A line of `env.cfg` that encrypts backups, for tests that restore none.
 pub const RECIPIENT: &str = "backup_recipient=age15sq7nxvj7ssv6pzt0w0vjqth5qu8nsdswwl0gtnplnh7g4u8jsgstgzpm6";
@@ -47,6 +51,18 @@ pub fn lose_data(shop: &Cluster) {
 pub async fn restore(shop: &Cluster, arguments: &[&str]) -> String {
     lose_data(shop);
     succeeds(shop, &[&["restore"], arguments].concat()).await
+}
+
+/// Ends the check after a loss without counting, so that everything is on sale.
+pub async fn finish_checking(shop: &Cluster) {
+    succeeds(shop, &["checked"]).await;
+}
+
+/// Saves a count of a book, which also confirms it after a loss, and returns the book.
+pub async fn count_book(shop: &Cluster, item: u32, counted: u64) -> Value {
+    let (path, key) = (format!("/api/v1/desk/books/{item}/counts"), Uuid::new_v4().to_string());
+    let request = || shop.operator().request(Method::POST, "frontend", &path).header("Idempotency-Key", &key);
+    until_status(200, async || Answer::to(request().json(&json!({"counted": counted}))).await).await.json()
 }
 
 /// Copies a replica's files, as an operator does who uses no command for it.

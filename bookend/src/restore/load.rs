@@ -7,10 +7,12 @@ use super::input::Input;
 use crate::back_up::PARTS;
 use crate::data_checks::blocking;
 use crate::shop::Shop;
-use backup::{Part, Record};
+use backup::{Header, Part, Record};
 use cart::CartLoader;
 use catalog::{CatalogLoader, LaterSales, LoadedCatalog};
 use config::{Member, MembershipSetting, Roster, Secrets, Tier};
+use domain::UnixMs;
+use domain::check::{DoubtfulTitles, Loss};
 use lost_lists::ListTraces;
 use order::OrderLoader;
 use replica::{DataPlace, RestoreTarget};
@@ -44,6 +46,17 @@ pub(super) fn absent_tier(shop: &Shop, roster: &Roster) -> Option<Tier> {
     let is_absent =
         |tier: &Tier| roster.in_tier(*tier).next().is_some() && reachable(shop, roster, *tier).next().is_none();
     PARTS.into_iter().map(|(_, kind)| kind.tier).find(is_absent)
+}
+
+/// Returns what the restore has lost. A rehearsal loses nothing.
+fn loss(shop: &Shop, secrets: &Secrets, header: &Header, later: &LaterSales) -> Option<Loss> {
+    let restore = secrets.restore().filter(|_| !shop.paths.rehearsal().exists())?;
+    Some(Loss {
+        // A rollback that could read all later sales keeps their copies out of the stock.
+        titles: if later.highest_number.is_some() { DoubtfulTitles::Evident } else { DoubtfulTitles::All },
+        order_actors: header.journals.get(&Part::Order).map_or_default(|heads| heads.keys().copied().collect()),
+        ..Loss::from_restore(UnixMs(restore.at_ms), Some(UnixMs(restore.backup_ms)))
+    })
 }
 
 impl Targets {
@@ -126,7 +139,12 @@ impl Targets {
         catalog.load_entries(catalog_entries.take())?;
 
         let orders = order.finish(&header.journals.get(&Part::Catalog).cloned().unwrap_or_default())?;
-        let catalog = catalog.finish(header.currency.as_ref(), &orders.last_sales, later)?;
+        let catalog = catalog.finish(
+            header.currency.as_ref(),
+            &orders.last_sales,
+            later,
+            loss(shop, &secrets, &header, later),
+        )?;
         let all_carts: Vec<Member> = self.roster.in_tier(Tier::Cart).cloned().collect();
         CartLoader::found_layout(&carts, &all_carts)?;
         let objects = carts.into_iter().try_fold(0, |_, cart| cart.finish())?;

@@ -10,7 +10,7 @@ use std::str::FromStr;
 use wire::cart::{Layout, LayoutDiff, LayoutRequest, Layouts, PlacedBy};
 
 /// The differences from the latest layout.
-#[derive(Args, Debug)]
+#[derive(Args, Debug, Default)]
 pub(super) struct Change {
     /// Add this replica to the layout. It must be listed in env.cfg.
     #[arg(long, value_name = "NAME")]
@@ -61,6 +61,10 @@ impl FromStr for ReplicaWeight {
 }
 
 impl Change {
+    pub(super) fn without_lost(lost: Vec<String>) -> Self {
+        Self { lost, ..Self::default() }
+    }
+
     /// Whether no option is set.
     pub(super) fn is_empty(&self) -> bool {
         self.add.is_empty()

@@ -5,6 +5,7 @@ use super::map::{invalid_layout, map, moves, print_moves};
 use super::replicas::CartReplicas;
 use anstream::{eprintln, println};
 use serve::command_line::{Fatal, ReplicaConfig};
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 use wire::calls::ChangeLayout;
 use wire::cart::{BucketCounts, Places};
@@ -36,6 +37,18 @@ pub(super) async fn layout(configs: &[ReplicaConfig], change: &Change, dry_run: 
     let share = 100.0 * moved as f64 / copies.max(1) as f64;
     println!("Layout {version} is complete. {moved} of {copies} object copies were moved: {share:.1} %.");
     Ok(())
+}
+
+/// Takes replicas that are lost for good out of the layout, as far as they are in it. `configs` are those of the others.
+///
+/// # Errors
+/// If no replica responds. It is safe to try again.
+pub async fn give_up(configs: &[ReplicaConfig], lost: &BTreeSet<String>) -> Result<(), Fatal> {
+    let (layouts, _) = CartReplicas::from_configs(configs)?.layouts().await?;
+    let holds =
+        |name: &&String| layouts.now().holders.contains_key(*name) || layouts.latest().holders.contains_key(*name);
+    let change = Change::without_lost(lost.iter().filter(holds).cloned().collect());
+    if change.is_empty() { Ok(()) } else { layout(configs, &change, false).await }
 }
 
 /// Waits until this layout is the only active one.

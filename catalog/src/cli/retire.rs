@@ -6,9 +6,9 @@ use config::Member;
 use domain::OperatorName;
 use peers::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
-use wire::calls::ListStranded;
+use wire::calls::{ListStranded, ReadCheck};
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Maximum time for one call: the replica works for two seconds, and queries all others before.
@@ -26,21 +26,45 @@ pub(super) struct Retire {
 }
 
 pub(super) async fn retire(configs: &[ReplicaConfig], retire: Retire) -> Result<(), Fatal> {
-    let first = configs.first().ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
-    let caller = Caller::new(&first.secrets, &first.member.name);
-    let members: Vec<&Member> = configs.iter().map(|config| &config.member).collect();
+    let (caller, members) = connect(configs)?;
     if retire.list {
         return list(&members, &caller).await;
     }
     let replicas = named(&retire.replicas).map_err(Fatal::Usage)?;
     let Retire { dry_run, although_it_answers, by, .. } = retire;
-    let request = RetirementRequest { replicas, dry_run, although_it_answers, by, actors: BTreeSet::new() };
+    let request = RetirementRequest { dry_run, although_it_answers, ..RetirementRequest::new(replicas, by) };
+    let taker = take_over(&members, &caller, &request).await?;
+    if !dry_run && let Some(check) = caller.call(taker, &ReadCheck).await.ok().and_then(|report| report.describe()) {
+        println!("{check}");
+    }
+    Ok(())
+}
+
+/// Retires the catalogs of a lost machine, and prints the result. `configs` are those of all catalogs.
+///
+/// # Errors
+/// The catalog's refusal. It is safe to try again.
+pub async fn retire_with_machine(configs: &[ReplicaConfig], request: &RetirementRequest) -> Result<(), Fatal> {
+    let (caller, members) = connect(configs)?;
+    take_over(&members, &caller, request).await.map(drop)
+}
+
+fn connect(configs: &[ReplicaConfig]) -> Result<(Caller, Vec<&Member>), Fatal> {
+    let first = configs.first().ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
+    Ok((Caller::new(&first.secrets, &first.member.name), configs.iter().map(|config| &config.member).collect()))
+}
+
+/// Returns the catalog that has taken over.
+async fn take_over<'a>(
+    members: &[&'a Member],
+    caller: &Caller,
+    request: &RetirementRequest,
+) -> Result<&'a Member, Fatal> {
     let taker = taker(members.iter().map(|member| member.name.as_str()), &request.replicas);
     let taker = taker.and_then(|name| members.iter().find(|member| member.name.as_str() == name));
-    let taker = taker.ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
-    let total = until_finished(taker, &caller, &request).await?;
-    print_result(&total, taker, dry_run);
-    Ok(())
+    let taker = *taker.ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
+    print_result(&until_finished(taker, caller, request).await?, taker, request.dry_run);
+    Ok(taker)
 }
 
 async fn until_finished(taker: &Member, caller: &Caller, request: &RetirementRequest) -> Result<Done, Fatal> {

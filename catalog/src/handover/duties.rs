@@ -1,6 +1,7 @@
 //! Which catalog does the work that belongs to one of them, such as that of a book's home.
 //!
-//! A catalog does its own work, unless another one writes a journal with its name. Then that stand-in does it.
+//! A catalog does its own work, unless another one writes a journal with its name. Then that stand-in does it. With a shared
+//! database, a catalog does the work of any other one whose callers come to it.
 
 use crate::peers::Peers;
 use config::Member;
@@ -107,6 +108,9 @@ impl Peers {
 
     /// Whether this catalog does the work of catalog `name` now, which may be its own.
     pub(crate) fn acts_for(&self, name: &str) -> bool {
+        if self.replica.is_shared() {
+            return true;
+        }
         let published = self.replica.published();
         let Some(me) = published.me else { return name == self.me.name.as_str() };
         if name == self.me.name.as_str() {
@@ -150,6 +154,7 @@ impl Peers {
         HandoverStatus {
             stands_in_for: names.filter(|name| self.acts_for(name)).collect(),
             is_handing_over: self.is_handing_over(),
+            shares_data: self.replica.is_shared(),
         }
     }
 }

@@ -25,7 +25,8 @@ pub(crate) async fn take_back(handovers: &Handovers) -> bool {
     if peers.replica.published().held.handovers.is_empty() {
         return true;
     }
-    if let Err(error) = ask_for_journals(peers).await {
+    let failure = ask_for_journals(peers).await.err();
+    if let Some(error) = &failure {
         tracing::debug!(%error, "can't take this catalog's journal back; trying again");
     }
     let published = peers.replica.published();
@@ -37,8 +38,12 @@ pub(crate) async fn take_back(handovers: &Handovers) -> bool {
     let stand_in =
         peers.store.incarnations().await.ok().and_then(|mut names| names.remove(&published.held.writer_of(me)));
     let stand_in = stand_in.unwrap_or_else(|| "another catalog".into());
+    let is_running = peers.peer(&stand_in).is_some_and(|peer| !peers.fleet.is_down(&peer.name));
     let message = if lent.is_empty() {
         format!("its stand-in {stand_in} has lost its data or left the shop: run `bookend catalog retire {stand_in}`")
+    } else if is_running {
+        let reason = failure.map_or_default(|problem| format!(": {}", problem.detail));
+        format!("its stand-in {stand_in} is running, but has not handed its work back yet{reason}")
     } else {
         format!(
             "it can't sell until it has heard from its stand-in {stand_in}: start {stand_in}, or if its data is lost \

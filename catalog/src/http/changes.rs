@@ -68,6 +68,7 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
         | Op::Release { .. }
         | Op::Shortage { .. }
         | Op::Skip { .. }
+        | Op::Check(_)
         | Op::Balance(_)
         | Op::Inherit { .. } => Changed::Note("An entry of another kind.".into()),
     };

@@ -2,6 +2,7 @@
 
 use super::AppState;
 use super::handover::Home;
+use crate::checking::reject_unsettled_loss;
 use crate::imports::{ImportBooks, RecordImport, UploadRecordPart};
 use actix_web::web::Data;
 use domain::{Cause, ChangeKind, OperatorName, Problem, ProblemKind};
@@ -28,7 +29,8 @@ pub(super) async fn import((app, home): (Data<AppState>, Home), batch: ImportBoo
         app.currency.check_price(&format!("[{index}].cost"), book.fields.cost)?;
     }
     let home = home.or_me(&app);
-    if let Some(book) = books.iter().find(|book| app.peers.home_of(book.id).name.as_str() != home) {
+    let is_elsewhere = |book: &&NewBook| app.peers.home_of(book.id).name.as_str() != home;
+    if let Some(book) = books.iter().find(is_elsewhere).filter(|_| !app.peers.replica.is_shared()) {
         // If two replicas added a new book, its units would exist twice.
         let home = &app.peers.home_of(book.id).name;
         return Err(Refusal(Problem::definite(
@@ -36,6 +38,7 @@ pub(super) async fn import((app, home): (Data<AppState>, Home), batch: ImportBoo
             format!("item {} must be imported on its home catalog, {home}", book.id),
         )));
     }
+    reject_unsettled_loss(&app.peers, ProblemKind::RetirementRefused).await?;
     let way = if typed { ChangeKind::Edit } else { list.map_or(ChangeKind::Import, ChangeKind::List) };
     let shelved = Command::Shelve(books).caused(Cause { by, way });
     let duty = app.peers.begin_duty(home).await?;

@@ -105,10 +105,11 @@ pub(super) async fn holders(app: Data<AppState>, ReadHolders { id }: ReadHolders
 
 pub(super) async fn reachable(app: Data<AppState>, ReadReachable(items): ReadReachable) -> CallResult<ReadReachable> {
     let published = app.peers.replica.published();
+    let in_doubt = app.store.in_doubt(items.iter().copied().collect()).await?;
     let mut stock = BTreeMap::new();
     for book in app.store.books(items).await? {
         let total = book.total();
-        let mut reachable = total;
+        let mut reachable = if in_doubt.contains(&book.state.id) { 0 } else { total };
         for holder in book.holders(published.me, &published.held) {
             if app.peers.peer_by_actor(holder.actor).await.is_none() {
                 reachable = reachable.saturating_sub(holder.units);

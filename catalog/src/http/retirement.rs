@@ -7,7 +7,10 @@ use wire::calls::{IsRetiring, ListStranded};
 use wire::retirement::RetirementRequest;
 
 pub(super) async fn retire(app: Data<AppState>, request: RetirementRequest) -> CallResult<RetirementRequest> {
-    Ok(app.retirements.retire(&request).await?)
+    let done = app.retirements.retire(&request).await?;
+    app.peers.wait_for_propagation().await;
+    app.checking.refresh().await;
+    Ok(done)
 }
 
 pub(super) async fn turn(app: Data<AppState>, _: IsRetiring) -> CallResult<IsRetiring> {

@@ -30,6 +30,8 @@ use wire::calls::{ReadLastId, SetCover};
 use wire::count::{self, BookCount, CountRequest};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
+/// Maximum wait for a catalog that returns during the import, and first reads what it has missed.
+const RETURN_TIME: Duration = Duration::from_mins(2);
 /// Maximum retries for a replica that does not answer, and the delay between them.
 const RETRIES: usize = 3;
 const RETRY_AFTER: Duration = Duration::from_millis(500);
@@ -120,7 +122,7 @@ impl Importer {
             ready.map_err(|error| Stopped(ImportError::ReplicaDown(error.to_string()).into()))?;
         }
         Ok(Self {
-            catalogs: Catalogs { members, caller, router },
+            catalogs: Catalogs { members, caller, router: router.waiting_for_returns(RETURN_TIME) },
             by,
             count_key,
             list: None,

@@ -1,9 +1,9 @@
 //! Queries all replicas before a retirement: which actors are in use, which are gone, and where their journals end.
 
+use super::loss::Findings;
 use super::{refused, starting};
 use crate::peers::Peers;
 use config::{Member, ReplicaName};
-use domain::sale::RecordedSale;
 use domain::{Problem, ProblemKind};
 use journal::{ActorId, Head, Held};
 use peers::CallError;
@@ -11,7 +11,7 @@ use replica::{CatchUpError, HeadsReport, Published, ReadHeads};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use wire::calls::{IsRetiring, ReopenActor};
-use wire::evidence::LastSalesRequest;
+use wire::evidence::{LastSales, LastSalesRequest};
 use wire::retirement::{Ended, RetirementRequest, Stranded};
 
 /// Maximum attempts to reach a replica that is to be retired. A replica that crashed is back within a second.
@@ -23,7 +23,8 @@ const PAUSE: Duration = Duration::from_millis(400);
 struct Answers {
     /// The actors in use, with their replicas.
     living: BTreeMap<ActorId, String>,
-    reports: Vec<HeadsReport>,
+    /// What each peer holds, by its name.
+    reports: BTreeMap<String, HeadsReport>,
 }
 
 impl Answers {
@@ -48,7 +49,7 @@ impl Answers {
                     }
                     let actor = report.me.ok_or_else(|| missing(peer, "it is still checking its identity"))?;
                     answers.living.insert(actor, peer.name.to_string());
-                    answers.reports.push(report);
+                    answers.reports.insert(peer.name.to_string(), report);
                 }
                 // It is running, and may be selling the very units that a retirement would take over.
                 Err(CatchUpError::ReplicaError(error @ CallError::OtherVersion { .. })) => {
@@ -87,7 +88,7 @@ async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, Ca
 fn missing(peer: &Member, reason: &str) -> Problem {
     let detail = format!(
         "{} may hold the last entries of the actor being retired, but could not be read: {reason}. Start it, or \
-         retire it at the same time",
+         retire it at the same time. If several machines are gone, give all their addresses to `bookend host lost`",
         peer.name
     );
     Problem::definite(ProblemKind::PeerUnavailable, detail)
@@ -137,7 +138,7 @@ impl UnusedActors {
         let stand_ins = group.iter().filter_map(stand_in).collect();
         let gone = Self { group, ends, stand_ins, incarnations };
         gone.reject_lost_stand_ins(held)?;
-        gone.reject_forks(&published, answers)?;
+        gone.reject_forks(peers, &published, answers).await?;
         gone.reject_running_replicas(answers, request)?;
         Ok(gone)
     }
@@ -150,6 +151,31 @@ impl UnusedActors {
             end: self.ends.get(actor).map_or(0, |end| end.seq),
         };
         self.group.iter().map(ended).collect()
+    }
+
+    /// What this retirement finds in the catalogs. Ask before any journal is recalled from its stand-in.
+    pub(super) async fn findings(&self, peers: &Peers, request: &RetirementRequest) -> Result<Findings, Problem> {
+        let published = peers.replica.published();
+        let held = &published.held;
+        let is_lost = |actor: &&ActorId| !held.retired.contains_key(actor) && !self.stand_ins.contains_key(actor);
+        let actors: BTreeSet<ActorId> = self.group.iter().filter(is_lost).copied().collect();
+        Ok(Findings {
+            catalogs: actors.iter().map(|actor| self.replica_of(*actor)).collect(),
+            are_all_lost: peers.has_every_catalog(self.ends.keys().filter(is_lost), &self.incarnations),
+            has_unseen_entries: actors
+                .iter()
+                .any(|actor| held.frozen.contains_key(actor) || !peers.replica.has_heard_from(*actor)),
+            unfinished: self
+                .group
+                .iter()
+                .filter(|actor| held.retired.contains_key(actor))
+                .map(|actor| (*actor, self.replica_of(*actor)))
+                .collect(),
+            lost_orders: request.lost_orders.clone(),
+            order_actors: BTreeSet::new(),
+            since: peers.store.last_activity(actors.clone()).await?,
+            actors,
+        })
     }
 
     fn replica_of(&self, actor: ActorId) -> String {
@@ -170,17 +196,26 @@ impl UnusedActors {
         Ok(())
     }
 
-    /// Rejects a journal that was forked, if the replicas hold different histories: then the remaining units are unknown.
-    fn reject_forks(&self, published: &Published, answers: &Answers) -> Result<(), Problem> {
-        for actor in &self.group {
-            let frozen = |held: &Held| held.frozen.contains_key(actor) && !held.retired.contains_key(actor);
-            let is_reported = answers.reports.iter().any(|report| frozen(&report.held));
-            let forked = frozen(&published.held) || is_reported;
-            let mine = published.held.head(*actor);
-            let differs = |report: &HeadsReport| report.held.heads.get(actor).is_some_and(|head| *head != mine);
-            if forked && answers.reports.iter().any(differs) {
-                let reason = "has two histories, and the catalogs do not all hold the same one: count its books again";
-                return Err(refused(format!("the journal of actor {actor} ({}) {reason}", self.replica_of(*actor))));
+    /// Rejects a frozen journal of which a peer holds another history: the two would never agree on the stock. A peer that only has
+    /// less of it reads the rest after the retirement.
+    async fn reject_forks(&self, peers: &Peers, published: &Published, answers: &Answers) -> Result<(), Problem> {
+        for actor in self.group.iter().filter(|actor| !published.held.retired.contains_key(actor)) {
+            let mut all = answers.reports.values().map(|report| &report.held).chain([&published.held]);
+            if !all.any(|held| held.frozen.contains_key(actor)) {
+                continue;
+            }
+            for (peer, report) in &answers.reports {
+                let Some(head) = report.held.heads.get(actor) else { continue };
+                if peers.store.hash_at(*actor, head.seq).await? != Some(head.hash) {
+                    // A peer with more entries than this catalog is the better one, unless it wrote them.
+                    let is_better = head.seq > published.seq(*actor) && *peer != self.replica_of(*actor);
+                    let name = if is_better { peers.me.name.as_str() } else { peer };
+                    return Err(refused(format!(
+                        "{name} holds another history of {} than the other catalogs. Run `bookend down {name}`, move the \
+                         folder data/{name} away, run `bookend up`, and then repeat this command",
+                        self.replica_of(*actor)
+                    )));
+                }
             }
         }
         Ok(())
@@ -213,27 +248,26 @@ fn with_lent_journals(held: &Held, mut actors: BTreeSet<ActorId>) -> BTreeSet<Ac
     actors
 }
 
-/// The sales of `actor` after `end` that the orders at `order` name.
-pub(super) async fn last_sales(
-    peers: &Peers,
-    order: &Member,
-    actor: ActorId,
-    end: Head,
-    close: bool,
-) -> Result<Vec<RecordedSale>, Problem> {
-    let mut sales = Vec::new();
-    let mut from = Some(0);
-    while let Some(row) = from {
-        let which = LastSalesRequest { actor, after: end.seq, from: row, close };
-        let page = peers.caller.call(order, &which).await.map_err(|error| {
-            let detail =
-                format!("{} may hold recent sales that no other replica has: {error}. Start it first", order.name);
+/// Reads all parts of an order replica's answer.
+pub(super) async fn last_sales(peers: &Peers, order: &Member, first: LastSalesRequest) -> Result<LastSales, Problem> {
+    let mut all = LastSales { next: Some(first.from), ..LastSales::default() };
+    while let Some(from) = all.next {
+        let page = peers.caller.call(order, &LastSalesRequest { from, ..first.clone() }).await;
+        let page = page.map_err(|error| {
+            let (name, host) = (&order.name, &order.host);
+            let advice = if order.is_here() {
+                "Start it first: `bookend up` does so, also if its data is lost".into()
+            } else {
+                format!("Start it first. If its machine is gone for good, run `bookend host lost {host}` instead, with the addresses of any other lost machines")
+            };
+            let detail = format!("{name} may hold recent sales that no other replica has: {error}. {advice}");
             Problem::definite(ProblemKind::EvidenceUnavailable, detail)
         })?;
-        sales.extend(page.sales);
-        from = page.next;
+        all.sales.extend(page.sales);
+        all.former_actors.extend(page.former_actors);
+        all.next = page.next;
     }
-    Ok(sales)
+    Ok(all)
 }
 
 /// Tells an order replica to accept sales of `actor` again.

@@ -34,7 +34,7 @@ pub(super) struct Plan {
     pub(super) titles: u64,
     /// The number of those units.
     pub(super) units: u64,
-    /// The number of adopted sales.
+    /// The number of adopted orders.
     pub(super) sales: u64,
     /// The books of which the retired actors sold more units than any known entry explains.
     pub(super) lost_deliveries: BTreeSet<ItemId>,
@@ -107,7 +107,10 @@ pub(super) fn plan(inputs: &TakeoverInputs<'_>) -> Result<Plan, PlanError> {
     for Rights { item, actor, units } in inputs.rights {
         *books.entry(*item).or_default().left.entry(*actor).or_default() += i128::from(*units);
     }
-    for Adoption { placed, lines } in inputs.sales {
+    for Adoption { placed, lines, freed } in inputs.sales {
+        for (item, units) in freed {
+            *books.entry(*item).or_default().left.entry(placed.at.actor).or_default() += i128::from(*units);
+        }
         for line in lines {
             let units = i128::from(line.quantity.units());
             *books.entry(line.item).or_default().sold.entry(placed.at.actor).or_default() += units;
@@ -181,7 +184,11 @@ mod tests {
             terms: None,
             taxes: None,
         };
-        Adoption { lines: sale.lines.clone(), placed: domain::RecordedSale::new(sale, SaleRef { actor, seq: 9 }) }
+        Adoption {
+            lines: sale.lines.clone(),
+            freed: Vec::new(),
+            placed: domain::RecordedSale::new(sale, SaleRef { actor, seq: 9 }),
+        }
     }
 
     fn planned(group: &[ActorId], rights: &[Rights], sales: &[Adoption], own: u64) -> Result<Plan, PlanError> {

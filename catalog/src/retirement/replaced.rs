@@ -86,7 +86,7 @@ async fn ask_to_retire(peers: &Peers, actors: BTreeSet<ActorId>) -> Result<Done,
     let name = taker(members().map(|member| member.name.as_str()), &replicas).unwrap_or_default().to_owned();
     let taker = members().find(|member| member.name.as_str() == name).unwrap_or(&peers.me);
     let by = "catalog restore".parse().unwrap_or_default();
-    let request = RetirementRequest { replicas, dry_run: false, although_it_answers: false, by, actors };
+    let request = RetirementRequest { actors, ..RetirementRequest::new(replicas, by) };
     peers.caller.call(taker, &request).await.map_err(|error| error.to_string())
 }
 

@@ -1,4 +1,4 @@
-//! Executes a retirement: ends the journals, adopts the sales that only orders name, and inherits the remaining units.
+//! Executes a retirement: ends the journals, adopts the sales and steps that only orders name, and inherits the remaining units.
 
 use super::refused;
 use crate::store::{CatalogTables, Store};
@@ -40,12 +40,21 @@ impl Takeover<'_> {
     ) -> Result<(), Problem> {
         let began = Instant::now();
         let cause = Cause { by: by.clone(), way: ChangeKind::Retirement };
+        // First, because new books are accepted again as soon as the journals have ended.
+        for sales in last.chunks(SALES) {
+            self.ask(Command::AddLostBooks(sales.to_vec()).caused(cause.clone())).await?;
+        }
         for (actor, end) in ends {
             self.end(*actor, *end, &cause).await?;
         }
         let from: Vec<ActorId> = ends.keys().copied().collect();
         for sales in last.chunks(SALES) {
-            if began.elapsed() > MAX_DURATION && done.sales > 0 {
+            let reclaim = Command::Reclaim { from: from.clone(), sales: sales.to_vec() };
+            done.sales += self.ask(reclaim.caused(cause.clone())).await?;
+        }
+        let reclaimed = done.sales;
+        for sales in last.chunks(SALES) {
+            if began.elapsed() > MAX_DURATION && done.sales > reclaimed {
                 done.unfinished = true;
                 return Ok(());
             }

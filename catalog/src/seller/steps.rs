@@ -32,6 +32,9 @@ impl Seller {
     pub(crate) async fn update_waiting_order(&self, request: WaitingRequest) -> Result<RecordedSale, Problem> {
         let mut recorded = self.decide_waiting(&request, None).await?;
         let WaitingAction::Fill { item, total } = request.action else { return Ok(recorded) };
+        if !self.peers.store.in_doubt([item].into()).await?.is_empty() {
+            return Ok(recorded);
+        }
         // The home of a book asks for its last copy back at once, and may get it before the fill. It then pauses.
         for _ in 0..TRIES {
             let filled = newest_fill(&recorded.advances, item).map_or(0, |fill| fill.total);

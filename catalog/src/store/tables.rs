@@ -5,6 +5,7 @@ pub(super) mod books;
 pub(super) mod changes;
 pub(super) mod check;
 pub(super) mod covers;
+pub(super) mod doubts;
 pub(super) mod found_by;
 pub(super) mod ids;
 pub(super) mod ledger;
@@ -21,17 +22,19 @@ pub(super) mod writers;
 
 use config::Tier;
 use domain::balance::{BalanceChange, BalanceId};
+use domain::check::{Check, TitleDoubt};
 use domain::{FulfilmentStep, ItemId, OrderId};
 use replica::{Journalled, Kind, Pushes};
 use sql::{Data, SharedTables};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::time::Duration;
 use stock::{Balances, Book, KnownSale, Reference};
 
 pub(crate) use machine::CatalogTables;
 
 /// The tables, for the decisions of `stock`.
-struct Tables<'a>(&'a dyn Data);
+struct Tables<'a>(&'a dyn Data, &'a Arc<Check>);
 
 impl stock::Rows for Tables<'_> {
     type Error = sql::Error;
@@ -54,6 +57,14 @@ impl stock::Rows for Tables<'_> {
 
     fn balances(&self, changes: &[(BalanceId, BalanceChange)]) -> sql::Result<Balances> {
         balances::touched(self.0, changes)
+    }
+
+    fn losses(&self) -> Arc<Check> {
+        Arc::clone(self.1)
+    }
+
+    fn doubts(&self, items: &BTreeSet<ItemId>) -> sql::Result<BTreeMap<ItemId, TitleDoubt>> {
+        doubts::doubts(self.0, items)
     }
 }
 
@@ -80,6 +91,7 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/12_balance.sql"),
         include_str!("../../tables/13_heirs.sql"),
         include_str!("../../tables/14_block_reasons.sql"),
+        include_str!("../../tables/15_check.sql"),
     ],
     pages: replica::Pages::FOR_IMPORTS,
     shared: Some(SharedTables {
@@ -94,6 +106,7 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/2_cover_changes.sql"),
             include_str!("../../tables/postgres/3_balance.sql"),
             include_str!("../../tables/postgres/4_block_reasons.sql"),
+            include_str!("../../tables/15_check.sql"),
         ],
     }),
     export: replica::Export { table: "cover", rows: covers::export, rows_by_key: covers::export_by_hash, layout: None },
@@ -116,7 +129,8 @@ pub(crate) const JOURNALLED: Journalled = Journalled {
 #[cfg(test)]
 mod tests {
     use super::{
-        KIND, balances, books, changes, covers, found_by, ids, ledger, listing, stranded, topics, unpacked, whole,
+        KIND, balances, books, changes, covers, doubts, found_by, ids, ledger, listing, stranded, topics, unpacked,
+        whole,
     };
 
     #[test]
@@ -152,6 +166,7 @@ mod tests {
             books::STATEMENTS,
             changes::STATEMENTS,
             covers::STATEMENTS,
+            doubts::STATEMENTS,
             found_by::STATEMENTS,
             ids::STATEMENTS,
             ledger::STATEMENTS,

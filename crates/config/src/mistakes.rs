@@ -55,11 +55,6 @@ pub(crate) enum Mistake {
     PortTaken { port: u16, replica: ReplicaName, other: ReplicaName, line: usize },
     #[error("there is no {tier} replica: add `{first}_ip` and `{first}_port`", first = tier.first())]
     NoReplica { tier: Tier },
-    #[error(
-        "{replica} needs a plain `frontend` as well, at the address that customers use: add `frontend_ip` and \
-         `frontend_port`"
-    )]
-    NoPlainFrontend { replica: ReplicaName },
     #[error("`ssh_user` is {value:?}: give the name of a user on the other machines")]
     NotAUser { value: String },
     // The value may contain a password.

@@ -136,17 +136,9 @@ impl Draft {
     fn check_tiers(&mut self) {
         for tier in Tier::START_ORDER {
             let meant = |name: &ReplicaName| ["ip", "port"].iter().any(|f| self.meant.contains(&format!("{name}_{f}")));
-            let given = self.replicas.iter().find(|(name, _)| name.tier() == tier);
-            match given {
-                None if tier.is_optional() => {}
-                None if ReplicaName::all().any(|name| name.tier() == tier && meant(&name)) => {}
-                None => self.mistakes.push((None, Mistake::NoReplica { tier })),
-                Some((replica, address)) => {
-                    if tier == Tier::Frontend && *replica != tier.first() && !meant(&tier.first()) {
-                        let mistake = Mistake::NoPlainFrontend { replica: replica.clone() };
-                        self.mistakes.push((address.first_line(), mistake));
-                    }
-                }
+            let is_given = self.replicas.keys().any(|name| name.tier() == tier);
+            if !is_given && !tier.is_optional() && !ReplicaName::all().any(|name| name.tier() == tier && meant(&name)) {
+                self.mistakes.push((None, Mistake::NoReplica { tier }));
             }
         }
     }
@@ -185,11 +177,6 @@ impl Address {
     fn complete<'a>(&'a self, name: &'a ReplicaName) -> Option<(usize, u16, &'a Host, &'a ReplicaName)> {
         let port = self.port?;
         Some((port.line, port.value?, self.host()?, name))
-    }
-
-    /// Returns the first line with a key of the replica.
-    fn first_line(&self) -> Option<usize> {
-        [self.ip.as_ref().map(|ip| ip.line), self.port.map(|port| port.line)].into_iter().flatten().min()
     }
 }
 

@@ -109,14 +109,14 @@ pub enum Purpose {
     Counter,
     /// The card is taken back whole, because its buyer gets a refund or it was issued by mistake.
     Revocation,
-    /// A payment whose record a restore has lost.
+    /// A payment whose record was lost, as by a restore.
     LostInRestore,
     /// The money moves to this new card.
     Replacement(BalanceId),
 }
 
 impl Purpose {
-    /// Whether it only puts a card's record right. Staff can do that while cards are frozen after a restore.
+    /// Whether it only puts a card's record right. Staff can do that while cards are frozen after a loss.
     pub const fn is_correction(self) -> bool {
         match self {
             Self::Revocation | Self::LostInRestore => true,
@@ -190,6 +190,11 @@ impl BalanceChange {
         }
     }
 
+    /// Whether it spends money or a use, which a frozen balance refuses.
+    pub const fn is_spending(self) -> bool {
+        matches!(self, Self::Take { purpose, .. } if !purpose.is_correction())
+    }
+
     pub const fn purpose(self) -> Option<Purpose> {
         match self {
             Self::Take { purpose, .. } | Self::Return { purpose, .. } => Some(purpose),
@@ -216,6 +221,14 @@ impl BalanceEntry {
     /// The reason, if the entry blocks a card.
     pub const fn block_reason(&self) -> Option<BlockReason> {
         if let BalanceChange::BlockFor(reason) = self.change { Some(reason) } else { None }
+    }
+}
+
+impl BalanceId {
+    /// The change that takes this card back whole.
+    pub fn revocation(self, cents: u64) -> BalanceChange {
+        let draw = DrawId(Uuid::new_v5(&self.0, b"revocation"));
+        BalanceChange::Take { draw, total: cents, purpose: Purpose::Revocation, max_uses: None }
     }
 }
 

@@ -118,6 +118,17 @@ pub fn open_line<'a>(line: &SoldLine, steps: impl IntoIterator<Item = &'a Fulfil
     Some(SoldLine { quantity: u64::from(units).try_into().ok()?, ..*line })
 }
 
+/// Omits the repetitions of steps. A retirement writes a lost step again, with its original time.
+pub fn distinct_steps(steps: &[FulfilmentStep]) -> impl Iterator<Item = &FulfilmentStep> {
+    let is_first = |(index, step): &(usize, &FulfilmentStep)| {
+        let is_repeated = |earlier: &FulfilmentStep| {
+            earlier.at.actor != step.at.actor && FulfilmentStep { at: step.at, ..*earlier } == **step
+        };
+        !steps[..*index].iter().any(is_repeated)
+    };
+    steps.iter().enumerate().filter(is_first).map(|(_, step)| step)
+}
+
 /// Returns the state of an order with these steps.
 pub fn reached(advances: &[FulfilmentStep]) -> Fulfilment {
     advances.iter().map(|advance| advance.to).max().unwrap_or_default()

@@ -13,6 +13,9 @@ pub struct HandoverStatus {
     /// Whether work has just passed from one catalog to another. A request that failed may then have gone to the wrong one.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_handing_over: bool,
+    /// Whether it shares its database with the other catalogs, and so can do the work of any of them.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub shares_data: bool,
 }
 
 impl HandoverStatus {

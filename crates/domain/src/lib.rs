@@ -13,6 +13,7 @@ pub mod calendar;
 mod cancellation;
 pub mod change;
 pub mod characters;
+pub mod check;
 pub mod code;
 mod condition;
 pub mod correction;

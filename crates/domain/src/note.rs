@@ -101,6 +101,9 @@ messages! {
         DiscountGiven(order: String):
             en "Gave a discount on order {order}.",
             de "Rabatt auf die Bestellung {order} gewährt.";
+        CheckEnded:
+            en "Finished checking the shop after a loss of data.",
+            de "Prüfung des Shops nach einem Datenverlust abgeschlossen.";
         ClockConfirmed:
             en "Confirmed the date after the server’s clock jumped.",
             de "Datum nach einem Zeitsprung der Serveruhr bestätigt.";

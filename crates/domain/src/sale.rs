@@ -290,6 +290,8 @@ pub enum Refused {
         /// The replica that holds the units.
         holder: String,
     },
+    /// The shop is checking, and the book's copies may be gone.
+    InDoubt { item: ItemId },
     /// The sale needs other replicas. The caller has to repeat the purchase in a separate request, which may wait.
     #[serde(rename = "ask-alone")]
     NeedsPatience {
@@ -344,6 +346,10 @@ impl Refused {
             Self::HeldElsewhere { item, holder } => Problem::definite(
                 ProblemKind::HeldElsewhere,
                 format!("The item with id {item} is held by {holder}, which is not responding; try again in a moment"),
+            ),
+            Self::InDoubt { item } => Problem::definite(
+                ProblemKind::HeldElsewhere,
+                format!("The stock of item {item} has to be checked after a loss of data; try again later"),
             ),
             Self::NeedsPatience { item, .. } => Problem::definite(
                 ProblemKind::NeedsPatience,

@@ -6,7 +6,8 @@
 //! Usually the payment is due from the release. A *prepaid* order is paid like one that waits for nothing, and its release changes
 //! nothing about its payment.
 //!
-//! An order also waits if a catalog has crashed with its copies. That line is *unconfirmed*, and its order is never prepaid.
+//! An order also waits if a catalog has crashed with its copies, or if they are in doubt after a loss. That line is *unconfirmed*, and
+//! its order is never prepaid.
 
 use crate::calendar::Date;
 use crate::customer::Terms;
@@ -29,7 +30,7 @@ pub enum Expectation {
     /// The book must not be sold before this day.
     OnSale(Date),
     NoDate,
-    /// The book is in the shop as far as we know, but the catalog that holds its copies does not respond.
+    /// The book is in the shop as far as we know, but its copies are in doubt, or their catalog does not respond.
     Unconfirmed,
 }
 

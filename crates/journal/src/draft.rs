@@ -86,7 +86,7 @@ impl<O: Operation> Draft<O> {
     /// # Errors
     /// [`RunError`]. Entries of earlier runs stay accepted.
     pub fn accept_run(&mut self, run: &Run, held: Option<Hash>) -> Result<(), RunError> {
-        if self.held.frozen.contains_key(&run.actor) {
+        if self.held.is_shut(run.actor) {
             return Ok(());
         }
         let existing = self.entries.iter().find(|entry| entry.actor == run.actor && entry.head.seq == run.head.seq);

@@ -83,8 +83,15 @@ impl Held {
 
     pub(crate) fn read_up_to(&self, actor: ActorId) -> u64 {
         let seq = self.head(actor).seq;
-        let ended = self.retired.get(&actor).is_some_and(|end| seq >= end.seq);
-        if ended || self.frozen.contains_key(&actor) { u64::MAX } else { seq }
+        let is_complete =
+            self.retired.get(&actor).map_or_else(|| self.frozen.contains_key(&actor), |end| seq >= end.seq);
+        if is_complete { u64::MAX } else { seq }
+    }
+
+    /// Whether a frozen journal takes no entry. Its retirement says which history counts, so a replica that is merely behind then
+    /// reads on to that end. An example is one that was started from an old snapshot, and has frozen its own journal.
+    pub(crate) fn is_shut(&self, actor: ActorId) -> bool {
+        self.frozen.contains_key(&actor) && self.read_up_to(actor) == u64::MAX
     }
 
     /// Records the next entry of `journal`, with its effect on the journals themselves.

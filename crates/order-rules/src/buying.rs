@@ -222,7 +222,7 @@ fn elsewhere_may_help(refused: &Refused) -> bool {
         | Refused::NeedsPatience { .. }
         | Refused::NotNow { .. }
         | Refused::Unsure { .. } => true,
-        Refused::Short { .. } | Refused::OtherBasket { .. } => false,
+        Refused::Short { .. } | Refused::OtherBasket { .. } | Refused::InDoubt { .. } => false,
     }
 }
 

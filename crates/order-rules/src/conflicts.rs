@@ -6,7 +6,7 @@
 
 use crate::ledger::{self, sale_of};
 use domain::event::{Event, EventKind};
-use domain::fulfilment::open_line;
+use domain::fulfilment::{distinct_steps, open_line};
 use domain::order::Order;
 use domain::sale::{RecordedSale, Sale, SoldLine};
 use domain::{Fulfilment, ItemId};
@@ -59,7 +59,7 @@ fn compare_sales<'a>(order: &Order, other: &'a RecordedSale) -> Option<Conflict<
 
 /// The catalogs that have brought their sale of the order into this state.
 fn actors_that_reached(order: &Order, state: Fulfilment) -> BTreeSet<ActorId> {
-    order.advances.iter().filter(|step| step.to == state).map(|step| step.at.actor).collect()
+    distinct_steps(&order.advances).filter(|step| step.to == state).map(|step| step.at.actor).collect()
 }
 
 /// Whether a catalog has packed more copies of a line than the cancellations of all catalogs leave.

@@ -96,7 +96,12 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
             Err(Refused::Short { .. }) => drop(self.silent.replicas.remove(&replica)),
             Err(Refused::Unsure { .. } | Refused::NeedsPatience { unsure: true, .. }) => self.note(replica),
             // The replica has not searched everywhere for the order, so earlier requests stay unanswered.
-            Err(Refused::HeldElsewhere { .. } | Refused::NeedsPatience { .. } | Refused::NotNow { .. }) => (),
+            Err(
+                Refused::HeldElsewhere { .. }
+                | Refused::InDoubt { .. }
+                | Refused::NeedsPatience { .. }
+                | Refused::NotNow { .. },
+            ) => (),
         }
     }
 
@@ -131,7 +136,12 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
     /// Turns a refusal into [`Refused::Unsure`] if an unanswered request could still prove it wrong.
     pub fn outcome_of(&self, refused: Refused) -> Refused {
         match refused {
-            Refused::Short { .. } | Refused::HeldElsewhere { .. } | Refused::NotNow { .. } if self.has_unanswered() => {
+            Refused::Short { .. }
+            | Refused::HeldElsewhere { .. }
+            | Refused::InDoubt { .. }
+            | Refused::NotNow { .. }
+                if self.has_unanswered() =>
+            {
                 Refused::Unsure { reason: "an earlier request for this order has no answer yet".into() }
             }
             refused => refused,

@@ -3,6 +3,8 @@
 //! Some work belongs to one catalog. For example, only the home of a book records a delivery, because it notices a
 //! repetition. While that catalog is stopped, its stand-in does the work, and for a moment at each change neither does. The calls
 //! here follow the work. While all catalogs run, they cost nothing more than a plain call.
+//!
+//! Catalogs that share a database hand nothing over. The first one that is ready takes the work of any that is not.
 
 use crate::attempts::Attempts;
 use crate::caller::{CallError, Caller, Request, parse_response};
@@ -18,6 +20,8 @@ use wire::call::{Call, Effect};
 
 /// Time after a handover in which callers may still go to the wrong catalog, and retry.
 pub const SETTLING_TIME: Duration = Duration::from_secs(3);
+/// How long a probe shows that a catalog with a shared database is away. No other catalog would report its return.
+const PROBE_LIFETIME: Duration = Duration::from_secs(1);
 /// Pause before a retry.
 const PAUSE: Duration = Duration::from_millis(30);
 
@@ -25,6 +29,13 @@ const PAUSE: Duration = Duration::from_millis(30);
 pub fn stand_in_for<'a>(view: &'a [Seen], name: &str) -> Option<&'a Member> {
     let stands_in = |seen: &&Seen| seen.state == State::Ready && HandoverStatus::from_json(&seen.detail).covers(name);
     view.iter().find(stands_in).map(|seen| &seen.member)
+}
+
+/// Returns the catalog that shares its database with `home`, if `home` is not ready.
+fn substitute_for<'a>(view: &'a [Seen], home: &Member) -> Option<&'a Member> {
+    let is_away = view.iter().any(|seen| seen.member == *home && !matches!(seen.state, State::Ready | State::Unknown));
+    let shares_data = |seen: &&Seen| seen.state == State::Ready && HandoverStatus::from_json(&seen.detail).shares_data;
+    is_away.then(|| view.iter().find(shares_data)).flatten().map(|seen| &seen.member)
 }
 
 /// The catalog to which a request goes.
@@ -36,7 +47,7 @@ struct Target {
 
 impl Target {
     fn new(home: &Member, view: &[Seen]) -> Self {
-        match stand_in_for(view, home.name.as_str()) {
+        match stand_in_for(view, home.name.as_str()).or_else(|| substitute_for(view, home)) {
             Some(stand_in) => Self { member: stand_in.clone(), home: Some(home.name.clone()) },
             None => Self { member: home.clone(), home: None },
         }
@@ -48,18 +59,27 @@ impl Target {
 pub struct CatalogRouter {
     caller: Caller,
     catalogs: Arc<[Member]>,
-    /// The latest probes, which may be old.
-    last_view: Arc<Mutex<Vec<Seen>>>,
+    /// The latest probes, with their time.
+    last_view: Arc<Mutex<(Vec<Seen>, Instant)>>,
+    /// How long a call waits for a catalog that has its journal back, but has yet to read that.
+    return_time: Duration,
 }
 
 impl CatalogRouter {
     pub fn new(caller: &Caller, catalogs: &[Member]) -> Self {
-        Self { caller: caller.clone(), catalogs: catalogs.into(), last_view: Arc::default() }
+        let last_view = Arc::new(Mutex::new((Vec::new(), Instant::now())));
+        Self { caller: caller.clone(), catalogs: catalogs.into(), last_view, return_time: SETTLING_TIME }
+    }
+
+    /// Returns a router for long work. A catalog that returns in the middle of it has much to read before it takes its share.
+    #[must_use]
+    pub fn waiting_for_returns(self, return_time: Duration) -> Self {
+        Self { return_time, ..self }
     }
 
     /// Records probes that were made elsewhere.
     pub fn remember(&self, view: Vec<Seen>) {
-        *self.last_view.lock() = view;
+        *self.last_view.lock() = (view, Instant::now());
     }
 
     /// Returns a router whose calls have this timeout, instead of that of their routes.
@@ -96,11 +116,12 @@ impl CatalogRouter {
                     }
                     Err(error) => return Err(attempts.record(error)),
                 };
-                let is_in_time = first_failure.get_or_insert_with(Instant::now).elapsed() < SETTLING_TIME;
+                let waited = first_failure.get_or_insert_with(Instant::now).elapsed();
                 let view = self.look().await;
                 let next = Target::new(home, &view);
                 let has_moved = next.member != target.member;
-                if !(is_in_time && (has_moved || is_handing_over(&view))) {
+                let is_settling = waited < SETTLING_TIME && (has_moved || is_handing_over(&view));
+                if !(is_settling || waited < self.return_time && is_returning(home, &view, &error)) {
                     return Err(error);
                 }
                 if !has_moved {
@@ -137,11 +158,19 @@ impl CatalogRouter {
     /// Asks the last known stand-in whether it still is one. The home's machine may be off, which would take a timeout to find
     /// out. Or the home may be back and still catching up, and would answer from old data.
     async fn first_target(&self, home: &Member) -> Target {
-        let stand_in = stand_in_for(&self.last_view.lock(), home.name.as_str()).cloned();
+        let (stand_in, substitute, age) = {
+            let (view, time) = &*self.last_view.lock();
+            (stand_in_for(view, home.name.as_str()).cloned(), substitute_for(view, home).cloned(), time.elapsed())
+        };
+        match substitute {
+            Some(member) if age < PROBE_LIFETIME => return Target { member, home: Some(home.name.clone()) },
+            Some(_) => return Target::new(home, &self.look().await),
+            None => (),
+        }
         let Some(stand_in) = stand_in else { return Target::new(home, &[]) };
         let seen = Fleet::look_at(&self.caller, &stand_in).await;
         let target = Target::new(home, std::slice::from_ref(&seen));
-        if let Some(last) = self.last_view.lock().iter_mut().find(|last| last.member == stand_in) {
+        if let Some(last) = self.last_view.lock().0.iter_mut().find(|last| last.member == stand_in) {
             *last = seen;
         }
         target
@@ -157,6 +186,12 @@ impl CatalogRouter {
 
 fn is_handing_over(view: &[Seen]) -> bool {
     view.iter().any(|seen| HandoverStatus::from_json(&seen.detail).is_handing_over)
+}
+
+/// Whether `home` runs, and has only refused because it does not have its work back yet.
+fn is_returning(home: &Member, view: &[Seen], error: &CallError) -> bool {
+    let runs = view.iter().any(|seen| seen.member == *home && matches!(seen.state, State::Ready | State::NotReady(_)));
+    runs && matches!(error, CallError::Refused { problem, .. } if problem.kind == ProblemKind::HandedOver)
 }
 
 fn may_repeat(effect: Effect, error: &CallError) -> bool {

@@ -24,6 +24,7 @@ use journal::{ActorId, Frozen, Heads, Held, Run};
 use peers::{CallError, Caller, Fleet};
 use serve::task;
 use sql::Data;
+use std::collections::BTreeSet;
 use std::iter::once;
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
@@ -181,12 +182,14 @@ impl<M: Stored> Links<M> {
         self.fleet.while_up(peer, self.catch_up_with(peer)).await
     }
 
-    /// Like [`Self::catch_up_with`], for every peer.
-    pub async fn catch_up_with_all(&self) -> Result<(), CatchUpError> {
-        for peer in self.fleet.members() {
+    /// Like [`Self::catch_up_with`], for all but the `lost` peers. Returns the actors that none of the others uses.
+    pub async fn catch_up_without(&self, lost: &BTreeSet<String>) -> Result<BTreeSet<ActorId>, CatchUpError> {
+        let mut living = BTreeSet::from_iter(self.replica.published().me);
+        for peer in self.fleet.members().iter().filter(|peer| !lost.contains(peer.name.as_str())) {
             self.catch_up_with(peer).await?;
+            living.extend(self.replica.actor_of(peer.name.as_str()));
         }
-        Ok(())
+        Ok(self.replica.published().held.heads.keys().copied().filter(|actor| !living.contains(actor)).collect())
     }
 
     /// Compares heads with `peer`, and pulls the missing entries.

@@ -11,7 +11,7 @@ use parking_lot::{Mutex, MutexGuard};
 use rusqlite::Connection;
 use serve::purchase_log;
 use serve::{ClassicRefusal, Refusal};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{Notify, mpsc, oneshot, watch};
@@ -143,6 +143,8 @@ pub struct Replica<M: Stored> {
 pub(crate) struct Peers {
     reach: Reach,
     actors: BTreeMap<String, ActorId>,
+    /// Also those that have been replaced since.
+    all_actors: BTreeSet<ActorId>,
 }
 
 impl<M: Stored> Clone for Replica<M> {
@@ -304,6 +306,11 @@ impl<M: Stored> Replica<M> {
         self.peers.lock().actors.get(peer).copied()
     }
 
+    /// Whether a peer has reported as this actor since this process started.
+    pub fn has_heard_from(&self, actor: ActorId) -> bool {
+        self.peers.lock().all_actors.contains(&actor)
+    }
+
     /// Waits until all of `peers` hold entry `seq` of `actor`, for `patience` at most.
     pub async fn wait_for_copies(&self, peers: &[String], actor: ActorId, seq: u64, patience: Duration) {
         let mut reached = self.reached.subscribe();
@@ -323,6 +330,7 @@ impl<M: Stored> Replica<M> {
         record(&mut peers.reach);
         if let Some(me) = me {
             peers.actors.insert(peer.to_owned(), me);
+            peers.all_actors.insert(me);
         }
         drop(peers);
         self.reached.send_replace(());

@@ -30,6 +30,9 @@ pub enum AdjustError {
     /// The reference was used before, for another change.
     #[error("this Idempotency-Key has already been used for a different change; use a new key")]
     OtherUse,
+    /// Another catalog has added or removed copies since the count was compared with the stock.
+    #[error("the stock has just been changed; count the book again")]
+    Outdated,
     /// It would remove more units than this replica holds.
     #[error("item {item} has {held} units here, {missing} too few")]
     Short {

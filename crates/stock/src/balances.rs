@@ -98,6 +98,27 @@ impl Balances {
         Ok(is_new.then(|| BalanceEntry { revision, ..entry(change) }))
     }
 
+    /// Returns the entry that repeats a change which an order shows, if it is lost. The money has moved, so no balance refuses it.
+    pub fn rebook(&self, entry: BalanceEntry) -> Option<BalanceEntry> {
+        let balance = self.balance(entry.balance);
+        let totals = self.totals(entry.balance, entry.change);
+        let (is_lost, revision) = match entry.change {
+            BalanceChange::Open(_) => (balance.card().is_none(), 0),
+            BalanceChange::Take { total, .. } => (totals.taken < total, 0),
+            BalanceChange::Return { total, .. } => (totals.returned < total, 0),
+            // If the card has had this many changes of its block, staff have overruled the order.
+            BalanceChange::BlockFor(_) => {
+                (!balance.is_blocked() && balance.block_revision < entry.revision, entry.revision)
+            }
+            BalanceChange::Unblock => {
+                let is_unpaid = balance.block_reason == Some(BlockReason::Unpaid);
+                (is_unpaid && balance.block_revision < entry.revision, entry.revision)
+            }
+            BalanceChange::Refuse { .. } | BalanceChange::Reveal => (false, 0),
+        };
+        is_lost.then_some(BalanceEntry { revision, ..entry })
+    }
+
     /// Checks a change that [`Self::decide`] has accepted, after every catalog has stored it and all journals were read again.
     /// `written` is the change in the entry that it has returned.
     pub fn confirm(

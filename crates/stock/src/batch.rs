@@ -4,21 +4,24 @@
 
 mod import;
 mod stand_in;
+mod takeover;
 mod touched;
 mod waiting;
 
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
 use crate::{
-    AdjustError, Adjusted, AdvanceError, Balances, Book, ConservationError, Fields, Granted, KnownSale, Missing,
-    Numbers, Op, Provenance, Reference, Shelf, Sold, TransferMode, TransferRequest,
+    AdjustError, Adjusted, AdvanceError, Balances, Book, Fields, Granted, KnownSale, Missing, Numbers, Op, Provenance,
+    Reference, Shelf, Sold, TransferMode, TransferRequest,
 };
-use domain::balance::{BalanceChange, BalanceId, BalanceRefusal, BalanceRequest};
+use domain::balance::{BalanceChange, BalanceEntry, BalanceId, BalanceRefusal, BalanceRequest};
+use domain::check::{Check, TitleDoubt};
 use domain::promotion::Promotion;
 use domain::range::{LAST_MS, MAX};
 use domain::sale::{CommittedSale, Purchase, RecordedSale, SaleRef};
 use domain::{Cause, ChangeKind, FulfilmentStep, ItemId, OperatorName, OrderId, OrderNumber};
 use journal::{ActorId, Arrived, EntryWriter, Held, Machine};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use touched::Touched;
 
 /// The stored state between two batches.
@@ -39,6 +42,12 @@ pub trait Rows {
 
     /// The balances and draws that these changes are about.
     fn balances(&self, changes: &[(BalanceId, BalanceChange)]) -> Result<Balances, Self::Error>;
+
+    /// The shop's losses. Every batch needs them.
+    fn losses(&self) -> Arc<Check>;
+
+    /// Those of these titles that were ever in doubt or confirmed.
+    fn doubts(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, TitleDoubt>, Self::Error>;
 }
 
 /// The state of one batch.
@@ -91,6 +100,10 @@ impl Batch {
         if !touched.balances.is_empty() {
             shelf.balances = rows.balances(&touched.balances)?;
         }
+        shelf.check = rows.losses();
+        if shelf.check.open_id().is_some() {
+            shelf.doubts = rows.doubts(&touched.items)?;
+        }
         Ok(Self { shelf, opened: Vec::new(), images: Vec::new(), now_ms, cause: None, last_journal: me })
     }
 
@@ -117,7 +130,7 @@ impl Batch {
         seq
     }
 
-    fn write_each(&mut self, entry_writer: &mut EntryWriter<Op>, ops: Vec<Op>) {
+    fn write_each(&mut self, entry_writer: &mut EntryWriter<Op>, ops: impl IntoIterator<Item = Op>) {
         for op in ops {
             self.write(entry_writer, op);
         }
@@ -156,6 +169,7 @@ impl Batch {
             | Op::After { .. }
             | Op::Skip { .. }
             | Op::Balance(_)
+            | Op::Check(_)
             | Op::Note { .. } => (),
         }
     }
@@ -184,6 +198,18 @@ impl Batch {
             adjusted = change(&self.shelf);
         }
         Reply::Adjusted(self.write_all(entry_writer, adjusted))
+    }
+
+    fn rebook(&mut self, entries: Vec<BalanceEntry>, entry_writer: &mut EntryWriter<Op>) -> Reply {
+        for entry in entries {
+            self.write_each(entry_writer, self.shelf.balances.rebook(entry).map(Op::Balance));
+        }
+        Reply::Adjusted(Ok(()))
+    }
+
+    fn write_check(&mut self, entry_writer: &mut EntryWriter<Op>, op: Option<Op>) -> Reply {
+        self.write_each(entry_writer, op);
+        Reply::Adjusted(Ok(()))
     }
 
     /// Like [`Self::change_stock`], and records with a new change whether the book's copies are promised.
@@ -282,45 +308,6 @@ impl Batch {
         Ok(RecordedSale { sale, at, advances: self.shelf.advances(order) })
     }
 
-    /// Takes over the units that `from` has left of all these books, or of none. Returns the number of units.
-    fn inherit(
-        &mut self,
-        from: ActorId,
-        items: &[ItemId],
-        entry_writer: &mut EntryWriter<Op>,
-    ) -> Result<u64, ConservationError> {
-        let ops = items.iter().filter_map(|item| self.shelf.inherit(*item, from).transpose());
-        let ops = ops.collect::<Result<Vec<_>, _>>()?;
-        let me = self.shelf.me();
-        let held =
-            |batch: &Self| -> u64 { items.iter().filter_map(|i| batch.shelf.book(*i)).map(|b| b.units_of(me)).sum() };
-        let before = held(self);
-        self.write_each(entry_writer, ops);
-        Ok(held(self) - before)
-    }
-
-    /// Adopts the sales one by one and returns how many were new. If one fails, the earlier ones stay adopted.
-    fn adopt(
-        &mut self,
-        from: &[ActorId],
-        sales: &[RecordedSale],
-        lost_deliveries: &BTreeSet<ItemId>,
-        entry_writer: &mut EntryWriter<Op>,
-    ) -> Result<u64, ConservationError> {
-        let mut adopted = 0;
-        for placed in sales {
-            let ops = self.shelf.adopt(placed, from, lost_deliveries)?;
-            let is_new = !ops.is_empty();
-            self.write_each(entry_writer, ops);
-            let is_released = self.adopt_waiting(placed, from, lost_deliveries, entry_writer)?;
-            if let Some(valid) = self.shelf.sale_for_replay(placed.sale.order) {
-                self.write_each(entry_writer, self.shelf.missed_losses(valid, &placed.advances, self.now_ms));
-            }
-            adopted += u64::from(is_new || is_released);
-        }
-        Ok(adopted)
-    }
-
     fn change_balances(
         &mut self,
         request: &BalanceRequest,
@@ -381,9 +368,10 @@ impl Machine for Batch {
             Command::Adjust { item, delta, reference } => {
                 self.change_stock(entry_writer, |shelf| shelf.adjust(item, delta, &reference))
             }
-            Command::BookCount { item, difference, is_promised, reference } => {
+            Command::BookCount { item, difference, is_promised, supply, reference } => {
                 self.change_promise(item, is_promised, entry_writer, |shelf| {
-                    shelf.book_count(item, difference, &reference)
+                    let count = shelf.book_count(item, difference, &reference)?;
+                    shelf.checked_count(item, count, supply, is_promised == Some(true))
                 })
             }
             Command::ReceivePromised { item, promised, delivered, reference } => {
@@ -391,9 +379,9 @@ impl Machine for Batch {
                     shelf.receive_promised(item, (promised, delivered), &reference)
                 })
             }
-            Command::TakeStock { item, count, reference } => {
-                self.change_stock(entry_writer, |shelf| shelf.take_stock(item, count, &reference))
-            }
+            Command::TakeStock { item, count, reference } => self.change_stock(entry_writer, |shelf| {
+                Ok(shelf.with_confirmation(item, shelf.take_stock(item, count, &reference)?))
+            }),
             Command::Set { item, fields } => {
                 let adjusted = self.shelf.set(item, &fields, self.now_ms);
                 Reply::Adjusted(self.write_all(entry_writer, adjusted))
@@ -439,6 +427,8 @@ impl Machine for Batch {
                 Reply::TakenOver(Ok(0))
             }
             Command::Inherit { from, items } => Reply::TakenOver(self.inherit(from, &items, entry_writer)),
+            Command::AddLostBooks(sales) => self.add_lost_books(&sales, entry_writer),
+            Command::Reclaim { from, sales } => Reply::TakenOver(Ok(self.reclaim(&from, &sales, entry_writer))),
             Command::Adopt { from, sales, lost_deliveries } => {
                 Reply::TakenOver(self.adopt(&from, &sales, &lost_deliveries, entry_writer))
             }
@@ -450,6 +440,11 @@ impl Machine for Batch {
                 Reply::Skipped(OrderNumber(highest))
             }
             Command::ChangeBalances(request) => Reply::Balances(self.change_balances(&request, entry_writer)),
+            Command::Rebook(entries) => self.rebook(entries, entry_writer),
+            Command::BeginCheck(loss) => {
+                self.write_check(entry_writer, self.shelf.begin_check(loss, self.now_ms.min(LAST_MS)))
+            }
+            Command::EndCheck(id) => self.write_check(entry_writer, self.shelf.end_check(id)),
             Command::Note { item, text, note } => {
                 let cause = self.cause.clone().unwrap_or(Cause { by: OperatorName::default(), way: ChangeKind::Other });
                 let provenance = Provenance { cause, at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };

@@ -68,6 +68,11 @@ impl Book {
         self.state.count()
     }
 
+    /// The units that were added, less those that were removed. Sales and transfers don't change it.
+    pub fn supply(&self) -> i128 {
+        self.accounts.values().map(|account| i128::from(account.minted) - i128::from(account.burned)).sum()
+    }
+
     /// The total of units that `from` has given to `to`.
     pub fn given(&self, from: ActorId, to: ActorId) -> u64 {
         self.gives.get(&(from, to)).copied().unwrap_or(0)

@@ -1,6 +1,7 @@
 //! The commands of a catalog's writer, and their replies.
 
-use domain::balance::{BalanceChange, BalanceRefusal, BalanceRequest};
+use domain::balance::{BalanceChange, BalanceEntry, BalanceRefusal, BalanceRequest};
+use domain::check::{Loss, LossId};
 use domain::fulfilment::Remainder;
 use domain::note::Note;
 use domain::promotion::SaleLimit;
@@ -40,6 +41,8 @@ pub enum Command {
         difference: i64,
         /// Whether the copies are promised afterwards, if the count changes that.
         is_promised: Option<bool>,
+        /// The [`Book::supply`](crate::Book::supply) with which the count was compared, if another catalog could book one too.
+        supply: Option<i128>,
         /// The reference of the count.
         reference: String,
     },
@@ -111,7 +114,16 @@ pub enum Command {
         from: ActorId,
         items: Vec<ItemId>,
     },
-    /// Adopt sales of retired actors that are in orders but in no journal, with their units. This has to come before
+    /// Add the books that only these orders show. [`Self::Adopt`] does so too, but no new book may get their ids in between.
+    AddLostBooks(Vec<RecordedSale>),
+    /// Repeat the cancellations that only these orders show. [`Self::Adopt`] does so too, but a sale in one part of the orders
+    /// may need a copy that a later part frees.
+    Reclaim {
+        /// The retired actors.
+        from: Vec<ActorId>,
+        sales: Vec<RecordedSale>,
+    },
+    /// Adopt sales and steps of retired actors that are in orders but in no journal, with their units. This has to come before
     /// [`Self::Inherit`]: units that no actor has taken over can't be sold meanwhile.
     Adopt {
         /// The retired actors.
@@ -132,6 +144,12 @@ pub enum Command {
     },
     /// Change gift cards or limited codes.
     ChangeBalances(BalanceRequest),
+    /// Repeat the changes of gift cards and limited codes that orders show, as far as they are lost.
+    Rebook(Vec<BalanceEntry>),
+    /// Record a loss, unless it is known. The shop is then checking.
+    BeginCheck(Loss),
+    /// End the check of this loss and all earlier ones.
+    EndCheck(LossId),
     /// Record an action that no other entry shows.
     Note {
         /// The book that it is about, if any.
@@ -224,15 +242,13 @@ pub enum Reply {
     Sold(Result<CommittedSale, NotSold>),
     /// To [`Command::Give`].
     Given(TransferAnswer),
-    /// To [`Command::Adjust`], [`Command::BookCount`], [`Command::ReceivePromised`], [`Command::TakeStock`],
-    /// [`Command::Set`], [`Command::LimitSale`], [`Command::RecordPromise`], [`Command::Cover`],
-    /// [`Command::Keep`], [`Command::Settle`] and [`Command::Note`].
+    /// To every command that is not named at another reply.
     Adjusted(Result<(), AdjustError>),
     /// To [`Command::Advance`]: the valid sale of the order, with all its steps.
     Advanced(Result<RecordedSale, AdvanceError>),
     /// To [`Command::Shelve`].
     Shelved(Shelved),
-    /// To [`Command::Retire`], [`Command::Inherit`] and [`Command::Adopt`]: the number of units or sales that were taken over.
+    /// To the commands of a retirement: the number of units or sales that were taken over.
     TakenOver(Result<u64, ConservationError>),
     /// To [`Command::HandOver`]: false if the journal was not this replica's to pass on.
     Handover(bool),
@@ -349,7 +365,7 @@ impl Reply {
         }
     }
 
-    /// The reply to [`Command::Retire`], [`Command::Inherit`] and [`Command::Adopt`].
+    /// The reply to the commands of a retirement.
     ///
     /// # Panics
     /// If it is the reply to another command.

@@ -2,6 +2,7 @@
 
 use crate::Fields;
 use domain::balance::BalanceEntry;
+use domain::check::CheckEntry;
 use domain::note::Note;
 use domain::sale::{Sale, SaleRef};
 use domain::shortage::Shortage;
@@ -157,6 +158,8 @@ pub enum Op {
     },
     /// Changes the balance of a gift card or a limited code.
     Balance(BalanceEntry),
+    /// Begins, narrows or ends the check of the shop after a loss.
+    Check(CheckEntry),
     /// Records an action that no other entry shows. It changes no data.
     Note {
         /// The book that it is about, if any.
@@ -266,6 +269,7 @@ impl Op {
             | Self::After { .. }
             | Self::Skip { .. }
             | Self::Balance(_)
+            | Self::Check(_)
             | Self::Note { .. } => Vec::new(),
             Self::Mint { item, .. }
             | Self::Burn { item, .. }

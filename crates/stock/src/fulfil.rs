@@ -248,7 +248,7 @@ impl Shelf {
     }
 
     /// Adds the units that a retired actor's sale holds of a line, except for the `remaining` ones.
-    fn mint_cancelled(&self, sale: &KnownSale, line: SoldLine, remaining: u32) -> Option<Op> {
+    pub(crate) fn mint_cancelled(&self, sale: &KnownSale, line: SoldLine, remaining: u32) -> Option<Op> {
         let reference = cancellation_reference(sale.sale.order, line.item, remaining);
         let n = self.held_units(sale, line).saturating_sub(remaining).into();
         (n > 0).then_some(Op::Mint { item: line.item, n, reference, provenance: None })

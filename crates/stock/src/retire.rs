@@ -3,8 +3,9 @@
 //! Only an operator can know that. If the actor is alive after all, it may sell units that were taken over, until it reads of
 //! its retirement. The excess is limited to those units, and every replica reports entries after the end ([`journal::Held`]).
 
+use crate::lost_steps::{is_cancelled, kept_line, own_reductions, repeat_step};
 use crate::{KnownSale, Op, Shelf};
-use domain::fulfilment::open_line;
+use domain::fulfilment::{open_line, reached};
 use domain::sale::{RecordedSale, SoldLine};
 use domain::waiting::Release;
 use domain::{Fulfilment, FulfilmentStep, ItemId};
@@ -53,7 +54,7 @@ impl Shelf {
     }
 
     /// Adopts a sale that is in an order but in no journal, because its actor lost its last entries. The order keeps its id,
-    /// number and price, and its cancelled copies are for sale again. Does nothing if the order is sold already, as far as known here.
+    /// number and price, and takes no units for its cancelled copies. Does nothing if the order is sold already, as far as known here.
     ///
     /// The units come from the retired actors `from`, first from the one that sold, and then from this replica. They are taken
     /// over together with the sale: units that were taken over before could have been sold in between.
@@ -74,15 +75,15 @@ impl Shelf {
             return Ok(Vec::new());
         }
         let mut ops = Vec::new();
-        for line in placed.sale.stocked_lines() {
+        for line in placed.sale.stocked_lines().filter_map(|line| kept_line(placed, line)) {
             ops.extend(self.take_units(placed, (line.item, line.quantity.units().into()), from, lost_deliveries)?);
         }
         ops.push(Op::Sell(placed.sale.clone()));
-        // Only the seller's own cancellations: it may have packed copies that were cancelled at another catalog.
-        for step in placed.advances.iter().filter(|step| step.at.actor == placed.at.actor) {
+        for step in own_reductions(placed) {
             let (remaining, at_ms) = (step.remaining, step.at_ms);
             ops.extend(step.cancelled_line.map(|item| Op::CancelLine { order: *order, item, remaining, at_ms }));
         }
+        ops.extend(repeat_step(placed, Fulfilment::Cancelled).filter(|_| is_cancelled(placed)));
         Ok(ops)
     }
 
@@ -90,6 +91,7 @@ impl Shelf {
     fn lacks_promise(&self, placed: &RecordedSale) -> bool {
         let order = placed.sale.order;
         placed.is_promise()
+            && !is_cancelled(placed)
             && self.fulfilment(order) != Fulfilment::Cancelled
             && self.sale_for_replay(order).is_none_or(|sale| !self.is_complete(sale))
     }
@@ -104,7 +106,11 @@ impl Shelf {
     }
 
     fn needs_new_sale(&self, placed: &RecordedSale) -> bool {
-        self.sale_for_replay(placed.sale.order).is_none()
+        let order = placed.sale.order;
+        // Its books have left the shop, even if another catalog has cancelled a second sale.
+        let is_shipped = reached(&placed.advances) == Fulfilment::Shipped;
+        self.sale_for_replay(order).is_none()
+            || is_shipped && self.live_sales(order).is_empty()
             || self.lacks_promise(placed) && self.sale_to_complete(placed).is_none()
     }
 
@@ -113,7 +119,10 @@ impl Shelf {
         let open = |line: &SoldLine| open_line(line, &placed.advances);
         if self.needs_new_sale(placed) {
             let filled = placed.sale.lines.iter().filter(|line| placed.is_promise() && placed.sale.awaits(line.item));
-            return Some(placed.sale.stocked_lines().copied().chain(filled.filter_map(open)).collect());
+            let filled = filled.filter(|_| !is_cancelled(placed)).filter_map(open);
+            return Some(
+                placed.sale.stocked_lines().filter_map(|line| kept_line(placed, line)).chain(filled).collect(),
+            );
         }
         if let Some(sale) = self.sale_to_complete(placed) {
             let missing = |line: SoldLine| {
@@ -123,7 +132,13 @@ impl Shelf {
             return Some(self.open_lines(sale).filter_map(missing).collect());
         }
         let valid = self.sale_for_replay(placed.sale.order)?;
-        (!self.repair_totals(valid, &placed.advances, 0).is_empty()).then(Vec::new)
+        let steps = [
+            self.repair_totals(valid, &placed.advances, 0),
+            self.missed_losses(valid, &placed.advances, 0),
+            self.lost_cancellations(placed, |_| false),
+            self.lost_progress(placed),
+        ];
+        steps.iter().any(|ops| !ops.is_empty()).then(Vec::new)
     }
 
     /// Fills and releases the [sale that keeps a lost promise](Self::sale_to_complete), with units as in [`Self::adopt`].

@@ -56,7 +56,8 @@ pub enum Sold {
     Now(Op),
     /// Other replicas have the missing units. Contains each line that is short here.
     NeedsUnits(Vec<Missing>),
-    /// Refused: the order exists with another basket, or the whole shop has too few units as far as this replica knows.
+    /// Refused: the order exists with another basket, the whole shop has too few units as far as this replica knows, or they are
+    /// in doubt.
     Refused(Refused),
 }
 
@@ -83,6 +84,9 @@ impl Shelf {
         let shortfalls = self.shortfalls(purchase, now_ms);
         if !shortfalls.is_empty() {
             return Sold::Refused(Refused::Short { lines: shortfalls });
+        }
+        if let Some(item) = self.doubtful_book(purchase) {
+            return Sold::Refused(Refused::InDoubt { item });
         }
         let Some(lines) = self.price(purchase, now_ms).filter(|_| missing.is_empty()) else {
             return Sold::NeedsUnits(missing);
@@ -154,6 +158,15 @@ impl Shelf {
             Some(SoldLine { cost: quoted.cost, regular: quoted.regular, ..current })
         });
         lines.collect()
+    }
+
+    /// Returns a book of which the purchase would take copies that may be gone. At the counter, staff have the copy in their hands.
+    fn doubtful_book(&self, purchase: &Purchase) -> Option<ItemId> {
+        if purchase.buyer.is_at_counter() && purchase.terms.is_none() || purchase.sold_ms.is_some() {
+            return None;
+        }
+        let is_doubtful = |line: &&Line| self.is_in_doubt(line.item) && self.required_units(purchase, **line) > 0;
+        purchase.basket.lines().iter().find(is_doubtful).map(|line| line.item)
     }
 
     /// Returns the lines for which this replica owns too few units.

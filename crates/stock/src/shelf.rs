@@ -3,12 +3,14 @@
 use crate::waiting::held_line;
 use crate::{BalanceRow, Balances, Book, KnownSale, Numbers, Op, Reference};
 use domain::change::ChangePlace;
+use domain::check::{Check, TitleDoubt};
 use domain::fulfilment::open_line;
 use domain::sale::{Sale, SaleRef, SoldLine};
 use domain::waiting::Fill;
 use domain::{ChangeKind, Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// The error for a replica that has sold, given or removed more units of a book than it held.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -33,6 +35,10 @@ pub struct Shelf {
     pub(crate) references: BTreeMap<String, Reference>,
     pub(crate) numbers: Numbers,
     pub(crate) balances: Balances,
+    pub(crate) check: Arc<Check>,
+    /// Loaded only while the shop is checking.
+    pub(crate) doubts: BTreeMap<ItemId, TitleDoubt>,
+    pub(crate) changed_doubts: BTreeSet<ItemId>,
     pub(crate) new_balance_rows: Vec<BalanceRow>,
     pub(crate) new_sales: Vec<(OrderId, SaleRef)>,
     pub(crate) new_voids: Vec<SaleRef>,
@@ -82,6 +88,9 @@ impl Shelf {
             references: BTreeMap::new(),
             numbers,
             balances: Balances::default(),
+            check: Arc::default(),
+            doubts: BTreeMap::new(),
+            changed_doubts: BTreeSet::new(),
             new_balance_rows: Vec::new(),
             new_sales: Vec::new(),
             new_voids: Vec::new(),
@@ -160,6 +169,16 @@ impl Shelf {
         &self.new_balance_rows
     }
 
+    /// The shop's losses, and how far staff have checked them.
+    pub const fn losses(&self) -> &Arc<Check> {
+        &self.check
+    }
+
+    /// The titles whose doubt has changed. The stored ids may be higher, and then stay.
+    pub fn changed_doubts(&self) -> impl Iterator<Item = (ItemId, TitleDoubt)> {
+        self.changed_doubts.iter().map(|item| (*item, self.doubts[item]))
+    }
+
     /// The highest order number that was seen.
     pub fn highest_number(&self) -> u64 {
         self.numbers.highest()
@@ -177,6 +196,7 @@ impl Shelf {
                 self.balances.apply(&entry);
                 self.new_balance_rows.push(BalanceRow { balance: entry.balance, draw: entry.change.draw(), at });
             }
+            Op::Check(entry) => self.apply_check(entry),
             Op::Skip { highest } => self.numbers.seen(highest),
             Op::Mint { item, n, reference, .. } => {
                 self.touch(item).post(actor, seq, |account| account.minted = account.minted.saturating_add(n));

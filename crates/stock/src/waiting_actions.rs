@@ -68,8 +68,11 @@ struct Service<'a> {
 }
 
 impl Service<'_> {
-    /// Gives the line own free units, until it has `total` copies.
+    /// Gives the line own free units, until it has `total` copies. Copies that are in doubt stay where they are.
     fn fill(&self, item: ItemId, total: u32) -> Vec<Op> {
+        if self.shelf.is_in_doubt(item) {
+            return Vec::new();
+        }
         let own = self.shelf.book(item).map_or(0, |book| book.units_of(self.shelf.me));
         self.give(item, total, own.try_into().unwrap_or(u32::MAX), None)
     }
@@ -85,7 +88,9 @@ impl Service<'_> {
             }
             Ok(Adjusted::Now(_) | Adjusted::Before) => Ok(Vec::new()),
             Err(AdjustError::OtherUse) => Err(AdvanceError::OtherDelivery),
-            Err(AdjustError::NoSuchItem { .. } | AdjustError::Short { .. }) => Err(AdvanceError::Unknown),
+            Err(AdjustError::NoSuchItem { .. } | AdjustError::Short { .. } | AdjustError::Outdated) => {
+                Err(AdvanceError::Unknown)
+            }
         }
     }
 

@@ -7,6 +7,7 @@ use crate::call::Method::{Delete, Post, Put};
 use crate::cart::{self, BucketCounts, BucketDigests, DeleteRequest, Digest, KeyPage, LayoutKnowledge, LayoutReport};
 use crate::cart::{Merge, Merged, ObjectDigests, ReadReply, ReadRequest};
 use crate::change::{ChangeQuery, NoteRequest, Writers};
+use crate::check::CheckReport;
 use crate::count::{BookedQuery, CountOutcome, CountRequest, LastCountsQuery, ShelfStock};
 use crate::currency::ShopCurrency;
 use crate::evidence::{LastSales, LastSalesRequest};
@@ -17,8 +18,9 @@ use crate::promotion::{FormerPromotionRequest, FormerPromotions, PriorPriceReque
 use crate::retirement::{Done, RetirementRequest, Stranded};
 use crate::search::{SearchRequest, SearchResult};
 use domain::balance::history::CardHistory;
-use domain::balance::{BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
+use domain::balance::{BalanceEntry, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::change::Change;
+use domain::check::{Loss, LossId};
 use domain::fulfilment::AdvanceOrder;
 use domain::item::TopicCount;
 use domain::promotion::SaleLimit;
@@ -190,6 +192,19 @@ crate::calls! {
     pub struct ListStranded -> Vec<Stranded> = get("/internal/stranded").timeout(RELAYED_REQUEST).for_operators();
 }
 
+// Catalogs: the check of the shop after a loss.
+crate::calls! {
+    pub struct ReadCheck -> CheckReport = get("/internal/check");
+    /// Returns those of these titles that are in doubt.
+    pub struct ReadDoubts(BTreeSet<ItemId>) -> BTreeSet<ItemId> = read("/internal/check/doubts");
+    /// Records a loss, unless one with its key is known.
+    pub struct BeginCheck(Loss) -> () = change("/internal/check/begin").timeout(RELAYED_REQUEST);
+    /// Repeats the changes of balances that orders show, as far as they are lost.
+    pub struct RebookBalances(Vec<BalanceEntry>) -> () = change("/internal/check/balances").timeout(RELAYED_REQUEST);
+    /// Ends the check of this loss and all earlier ones. The balances must be rebooked.
+    pub struct EndCheck(LossId) -> () = change("/internal/check/end").timeout(RELAYED_REQUEST);
+}
+
 // Order replicas: what a retirement asks.
 crate::calls! {
     impl LastSalesRequest -> LastSales = change("/internal/evidence/sales").timeout(AFTER_PURCHASES);
@@ -225,6 +240,9 @@ crate::calls! {
 crate::calls! {
     /// Merges changed books into the cache. Books that are not cached are ignored.
     pub struct PushItems(Vec<ItemState>) -> () = change("/internal/items");
+    /// Does what the button on Today does, and returns whether the shop was checking. It may have to read all orders first.
+    pub struct FinishChecking(OperatorName)
+        -> bool = change("/internal/check/finish").timeout(Duration::from_mins(10));
     pub struct ReadImportSettings -> ImportSettings = get("/internal/import-settings");
     /// Stores the layout of a supplier's list.
     pub struct StoreListLayout(import::LayoutRequest) -> () = change("/internal/import-settings").method(Put);

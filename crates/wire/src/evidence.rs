@@ -4,9 +4,10 @@ use domain::sale::RecordedSale;
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// A request for the sales of an actor after an entry, as far as orders contain them.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LastSalesRequest {
     pub actor: ActorId,
@@ -17,6 +18,8 @@ pub struct LastSalesRequest {
     pub from: u64,
     /// Whether to refuse later sales of this actor from now on, because it is being retired.
     pub close: bool,
+    /// The order replicas that will never answer again.
+    pub lost_orders: BTreeSet<String>,
 }
 
 /// A page of those sales.
@@ -26,6 +29,8 @@ pub struct LastSales {
     pub sales: Vec<RecordedSale>,
     /// The next position; `None` at the end.
     pub next: Option<u64>,
+    /// With `close`, the actors that no order replica uses any more. Their last orders may be lost.
+    pub former_actors: BTreeSet<ActorId>,
 }
 
 /// Keeps one of several reports about an order: a promise if there is one, and then the one with most steps.

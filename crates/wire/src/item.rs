@@ -146,7 +146,7 @@ impl BookListPage {
 pub struct ReachableStock {
     /// The last known number in the whole shop.
     pub total: u64,
-    /// Those among them that it holds, or can get from a catalog that responds.
+    /// Those among them that it holds, or can get from a catalog that responds; none if the title is in doubt.
     pub reachable: u64,
 }
 

@@ -9,6 +9,7 @@ pub mod call;
 pub mod calls;
 pub mod cart;
 pub mod change;
+pub mod check;
 pub mod count;
 pub mod currency;
 pub mod evidence;

@@ -2,6 +2,7 @@
 //!
 //! `bookend status` reads them from any replica at an address, so any field may be missing. A field is optional where that must not be read as zero.
 
+use crate::check::CheckStatus;
 use crate::currency::ShopCurrency;
 use crate::retirement::StrandedAlarm;
 use domain::handover::HandoverStatus;
@@ -72,6 +73,9 @@ pub struct CatalogDetail {
     pub misses_peer: bool,
     /// The units that no catalog can sell.
     pub stranded: Option<StrandedAlarm>,
+    /// `None` unless the shop is checking.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub check: Option<CheckStatus>,
     /// The number of gift cards that have paid more than their value, if there are any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub overdrawn_cards: Option<u64>,
@@ -95,7 +99,14 @@ impl CatalogDetail {
 
     /// Reads whether some copies are out of the catalog's reach, which every cart needs.
     pub fn reports_outage(detail: &Value) -> bool {
-        detail["misses_peer"] == true || detail["stranded"]["units"].as_u64().is_some_and(|units| units > 0)
+        detail["misses_peer"] == true
+            || detail["stranded"]["units"].as_u64().is_some_and(|units| units > 0)
+            || Self::reported_check(detail).is_some_and(|check| check.holds_titles)
+    }
+
+    /// Reads [`Self::check`] alone.
+    pub fn reported_check(detail: &Value) -> Option<CheckStatus> {
+        CheckStatus::deserialize(detail.get("check")?).ok()
     }
 }
 

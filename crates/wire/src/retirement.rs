@@ -24,6 +24,22 @@ pub struct RetirementRequest {
     pub by: OperatorName,
     /// Only these actors of the replicas, which the caller knows to be gone. If it is empty, all former actors.
     pub actors: BTreeSet<ActorId>,
+    /// The order replicas that are lost with them, and so are not asked for their last sales.
+    pub lost_orders: BTreeSet<String>,
+}
+
+impl RetirementRequest {
+    /// A request to retire all former actors of these replicas.
+    pub const fn new(replicas: BTreeSet<String>, by: OperatorName) -> Self {
+        Self {
+            replicas,
+            dry_run: false,
+            although_it_answers: false,
+            by,
+            actors: BTreeSet::new(),
+            lost_orders: BTreeSet::new(),
+        }
+    }
 }
 
 /// The result of one call.

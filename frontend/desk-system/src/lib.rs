@@ -5,6 +5,7 @@ mod alarms;
 mod demo;
 mod event_list;
 mod events;
+mod lost_machine;
 mod overview;
 mod plan;
 mod replicas;

@@ -28,7 +28,7 @@ use wire::cart::Layouts;
 use wire::retirement::Stranded;
 
 /// The tiers on the desk, in the order in which a shop starts them.
-const TIERS: [Tier; 3] = [Tier::Catalog, Tier::Order, Tier::Cart];
+pub(crate) const TIERS: [Tier; 3] = [Tier::Catalog, Tier::Order, Tier::Cart];
 
 #[derive(Template)]
 #[template(path = "pages/desk/replicas.html")]
@@ -36,6 +36,8 @@ struct ReplicasPage {
     frame: DeskFrame,
     tiers: Vec<TierSeen>,
     machines: Vec<MachineText>,
+    /// The machines of which no replica responds.
+    silent_machines: Vec<config::Host>,
     /// The error in `env.cfg`, if any.
     wrong: Option<String>,
     /// Units that no catalog can sell; `None` if no catalog answers.
@@ -100,7 +102,7 @@ const fn tier_name(texts: Texts, tier: Tier) -> &'static str {
     }
 }
 
-async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
+pub(crate) async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
     system.shop.system.census.statuses(tier, &fleet(system, tier)).await
 }
 
@@ -162,6 +164,7 @@ pub(crate) async fn list(Administrator(desk): Administrator, system: Data<System
         frame: desk.frame(Section::System, texts.desk().replicas()),
         tiers,
         machines: describe_machines(texts, members, |_, ip| ip.to_string()),
+        silent_machines: crate::lost_machine::silent_machines(&system).await,
         wrong: written.err(),
         stranded: system.clients.catalogs.read(&ListStranded).await.ok(),
     };

@@ -1,6 +1,6 @@
 //! The routes of the System pages.
 
-use crate::{alarms, overview, replicas};
+use crate::{alarms, lost_machine, overview, replicas};
 use desk_frame::endpoint::page_at;
 use serve::endpoint::Endpoint;
 
@@ -16,6 +16,7 @@ pub fn endpoints() -> Vec<Endpoint> {
         page_at("/desk/replicas/{name}/events").get(replicas::events),
         page_at("/desk/replicas/{name}/leave").read(replicas::change::show_leave).post(replicas::change::leave),
         page_at("/desk/replicas/{name}/join").read(replicas::change::show_join).post(replicas::change::join),
+        page_at("/desk/machines/{address}/lost").read(lost_machine::show).post(lost_machine::take_out),
     ];
     endpoints.map(Endpoint::from).into()
 }

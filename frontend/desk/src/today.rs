@@ -1,6 +1,7 @@
 //! `/desk/today`: the first page of the desk, with alarms, the open work, the sales of the last days, and sold-out titles.
 
 mod alarms;
+pub(crate) mod check;
 pub(crate) mod lost_payments;
 mod sold_out;
 mod welcome;
@@ -11,18 +12,16 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use alarms::{Alarm, alarms};
 use askama::Template;
-use desk_frame::access::{AdministratorForm, Seller};
-use desk_frame::page::{DeskFrame, PageResult, Section};
+use check::CheckCard;
+use desk_frame::access::Seller;
+use desk_frame::page::{DeskFrame, Section};
 use desk_frame::reports::period::last_days;
 use desk_frame::setup::{self, Checklist};
-use serde::Deserialize;
 use shop::order_reader::listing::DaySales;
 use shop::orders::totals::TotalsRow;
-use shop::system::restore_notice::RestoreNotice;
 use sold_out::SoldOut;
-use std::collections::BTreeSet;
 use text::{Link, Texts};
-use web::page::{private_page, see_other};
+use web::page::private_page;
 use welcome::Welcome;
 use work::Work;
 
@@ -33,10 +32,7 @@ const CHART_DAYS: i32 = 30;
 struct TodayPage {
     frame: DeskFrame,
     date: String,
-    /// The moment to which a restore has taken the shop back, until the notice is dismissed.
-    restored_to: Option<String>,
-    /// The actors of the frozen journals whose notices are not dismissed.
-    frozen: BTreeSet<String>,
+    check: Option<CheckCard>,
     alarms: Vec<Alarm>,
     /// `None` if the orders can't be read.
     work: Option<Work>,
@@ -85,7 +81,8 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
     let texts = desk.texts;
     let settings = shop.settings.current();
     let period = last_days(&settings, CHART_DAYS);
-    let (work, sales, sold_out, checklist, unrecognised, till, _) = futures::join!(
+    let (check, work, sales, sold_out, checklist, unrecognised, till, _) = futures::join!(
+        Box::pin(CheckCard::load(&desk)),
         Work::load(&desk),
         shop.order_reader.daily_sales(period.first, period.last),
         SoldOut::load(&desk, desk.request.query_string() == "titles=all"),
@@ -120,12 +117,10 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         alarms.push(Alarm { text: words.open_questions(till.questions), link });
     }
     let weekday = texts.weekday(period.last);
-    let restored_ms = shop.system.restore.as_ref().and_then(RestoreNotice::shown_ms);
     let page = TodayPage {
         frame: desk.frame(Section::Today, texts.desk().today()),
         date: format!("{weekday}, {}", texts.day(period.last)),
-        restored_to: restored_ms.map(|at_ms| texts.moment(at_ms, settings.zone()).shown),
-        frozen: shop.system.frozen.open(),
+        check,
         alarms,
         work: work.ok(),
         sales: sales.ok().map(|sales| Sales::new(texts, &shop.currency, &sales.days)),
@@ -136,22 +131,4 @@ pub(super) async fn show(Seller(desk): Seller) -> HttpResponse {
         welcome: Welcome::new(&desk),
     };
     private_page(StatusCode::OK, &page)
-}
-
-pub(super) async fn dismiss_restore(AdministratorForm(desk, _): AdministratorForm) -> PageResult {
-    if let Some(notice) = &desk.shop.system.restore {
-        notice.dismiss(desk.who()).await?;
-    }
-    Ok(see_other("/desk/today"))
-}
-
-#[derive(Deserialize)]
-pub(super) struct FrozenForm {
-    #[serde(default)]
-    actor: String,
-}
-
-pub(super) async fn dismiss_frozen(AdministratorForm(desk, form): AdministratorForm<FrozenForm>) -> PageResult {
-    desk.shop.system.frozen.dismiss(&form.actor).await?;
-    Ok(see_other("/desk/today"))
 }

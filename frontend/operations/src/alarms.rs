@@ -21,7 +21,7 @@ mod wording;
 
 pub use delivery::{Receiver, Receivers};
 pub(crate) use exchange::endpoint;
-pub use wording::{Description, PAGE};
+pub use wording::{Description, PAGE, lost_machine_page};
 
 use crate::Config;
 use crate::backups::Backups;

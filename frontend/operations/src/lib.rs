@@ -1,10 +1,11 @@
 //! What a frontend does so that the shop can run unattended: it schedules backups, keeps the off-site copy current, and raises
-//! alarms. It also sends the changes of orders to a webhook, and starts the command that fetches covers.
+//! alarms. It also sends the changes of orders to a webhook, and starts the commands that fetch covers and take a lost machine out.
 
 pub mod alarms;
 pub mod backups;
 mod covers;
 pub mod frontends;
+pub mod lost_machine;
 pub mod offsite_copy;
 mod order_webhook;
 mod own_config;
@@ -15,7 +16,10 @@ pub use own_config::Config;
 use alarms::{Alarms, Sources};
 use backups::Backups;
 use config::{Member, ShopMark};
+use domain::UnixMs;
+use domain::check::Loss;
 use frontends::Frontends;
+use lost_machine::LostMachines;
 use offsite_copy::OffsiteCopy;
 use order_webhook::OrderWebhook;
 pub use order_webhook::describe_webhooks;
@@ -34,6 +38,7 @@ pub struct Operations {
     pub backups: Arc<Backups>,
     pub offsite: Arc<OffsiteCopy>,
     pub covers: CoverFetcher,
+    pub lost_machines: LostMachines,
     order_webhook: Arc<OrderWebhook>,
     config: Config,
     pub frontends: Frontends,
@@ -65,7 +70,8 @@ impl Operations {
             offsite: Arc::clone(&offsite),
         };
         let alarms = Arc::new(Alarms::new(config.clone(), frontends.clone(), sources));
-        Self { alarms, backups, offsite, covers, order_webhook, config, frontends, shop }
+        let lost_machines = LostMachines { config: config.clone() };
+        Self { alarms, backups, offsite, covers, lost_machines, order_webhook, config, frontends, shop }
     }
 
     /// Starts the tasks that run as long as the frontend does.
@@ -78,8 +84,26 @@ impl Operations {
         task::spawn(Arc::clone(&self.offsite).drive());
         task::spawn(Arc::clone(&self.backups).follow_checklist(Arc::clone(&self.shop)));
         task::spawn(Arc::clone(&self.backups).follow_downloads(Arc::clone(&self.shop)));
+        task::spawn(check_after_old_snapshot(Arc::clone(&self.offsite), Arc::clone(&self.shop)));
         if let Some(env_cfg) = self.config.env_cfg() {
             task::spawn(mark_shop(Arc::clone(&self.shop), ShopMark::new(env_cfg, self.config.paths())));
+        }
+    }
+}
+
+/// Begins a check as soon as the off-site copy shows that the shop runs on older data.
+async fn check_after_old_snapshot(offsite: Arc<OffsiteCopy>, shop: Arc<Shop>) {
+    let check = &shop.system.check;
+    loop {
+        serve::idle::pause(std::time::Duration::from_secs(1)).await;
+        let report =
+            offsite.report().filter(|report| report.failure().is_some_and(|failure| failure.cause.is_old_data()));
+        let Some(report) = report else { continue };
+        // Only a restore ends that fault, so it is one event until the next restore.
+        let key = format!("snapshot-{}", check.last_restore().map_or(0, |restore| restore.at_ms));
+        let loss = Loss::from_restore(UnixMs(serve::clock::now_ms()), report.stored_ms.map(UnixMs));
+        if check.begin(Loss { key, ..loss }).await.is_ok() {
+            return;
         }
     }
 }

@@ -124,7 +124,7 @@ impl OrderWebhook {
             Some(position) => position.clone(),
             None => sender.position.insert(self.load_position().await?).clone(),
         };
-        if let Some(restore) = self.unannounced_restore(&position) {
+        if let Some(restore) = self.unannounced_restore(&position).await? {
             self.send(&sender.settings, &Message::from_restore(restore)).await?;
             self.failure.send_replace(None);
             sender.failures = 0;
@@ -146,7 +146,7 @@ impl OrderWebhook {
         let next = WebhookPosition {
             cursor: changes.cursor,
             skip_before_ms: position.skip_before_ms.filter(|_| changes.has_more),
-            restore_ms: Some(self.shop.system.restore.as_ref().map_or(0, |notice| notice.restore().at_ms)),
+            restore_ms: Some(self.shop.system.check.last_restore().map_or(0, |restore| restore.at_ms)),
         };
         if next != position {
             sender.delivered.clear();
@@ -156,11 +156,15 @@ impl OrderWebhook {
         Ok(changes.has_more)
     }
 
-    /// A new position doesn't say what the receiver has heard. Then a restore is news until staff dismiss it.
-    fn unannounced_restore(&self, position: &WebhookPosition) -> Option<Restore> {
-        let notice = self.shop.system.restore.as_ref()?;
-        let is_news = position.restore_ms.map_or_else(|| notice.is_open(), |at_ms| at_ms != notice.restore().at_ms);
-        is_news.then(|| notice.restore())
+    /// A new position doesn't say what the receiver has heard. Then a restore is news while the shop is checking.
+    async fn unannounced_restore(&self, position: &WebhookPosition) -> Result<Option<Restore>, Problem> {
+        let check = &self.shop.system.check;
+        let Some(restore) = check.last_restore() else { return Ok(None) };
+        let is_news = match position.restore_ms {
+            Some(at_ms) => at_ms != restore.at_ms,
+            None => check.losses().await?.open_losses().any(|loss| loss.at.0 == restore.at_ms),
+        };
+        Ok(is_news.then_some(restore))
     }
 
     async fn load_position(&self) -> Result<WebhookPosition, Problem> {

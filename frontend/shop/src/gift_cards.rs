@@ -13,8 +13,7 @@ use crate::common::change_record::ChangeRecord;
 use crate::common::currency::Currency;
 use crate::common::guesses::Guesses;
 use crate::common::internal_setting::save_internal_setting;
-use crate::system::restore_notice::RestoreNotice;
-use domain::balance::{Balance, BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
+use domain::balance::{Balance, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
 use domain::draw::MAX_CARDS;
 use domain::gift_card::{CardCode, CodeEnding};
 use domain::{Problem, ProblemKind, Total};
@@ -78,7 +77,6 @@ pub struct GiftCards {
     catalogs: Arc<Catalogs>,
     settings: Arc<SettingsStore>,
     currency: Arc<Currency>,
-    restore: Option<RestoreNotice>,
     changes: ChangeRecord,
     /// Also at discount codes.
     pub(crate) guesses: Guesses,
@@ -90,7 +88,6 @@ impl GiftCards {
         catalogs: &Arc<Catalogs>,
         settings: &Arc<SettingsStore>,
         currency: &Arc<Currency>,
-        restore: Option<RestoreNotice>,
         secret: &str,
     ) -> Self {
         Self {
@@ -98,15 +95,14 @@ impl GiftCards {
             catalogs: Arc::clone(catalogs),
             settings: Arc::clone(settings),
             currency: Arc::clone(currency),
-            restore,
             changes: ChangeRecord::new(Arc::clone(catalogs)),
             guesses: Guesses::new(),
         }
     }
 
-    /// Whether nothing can be spent, because a restore may have put spent money back, and no administrator has looked at that.
+    /// Whether nothing can be spent, because a loss may have put spent money back. The catalogs enforce that.
     pub fn is_frozen(&self) -> bool {
-        self.restore.as_ref().is_some_and(RestoreNotice::is_open)
+        self.catalogs.check_status().is_some_and(|status| status.freezes_cards)
     }
 
     /// Looks up the code that a customer has typed. `from` is `None` for a program with a token.
@@ -122,8 +118,7 @@ impl GiftCards {
     }
 
     pub(crate) async fn states(&self, ids: &[BalanceId]) -> Result<BalanceStates, Problem> {
-        let states = self.catalogs.read(&ReadBalances(ids.to_vec())).await?;
-        Ok(BalanceStates { is_available: states.is_available && !self.is_frozen(), ..states })
+        Ok(self.catalogs.read(&ReadBalances(ids.to_vec())).await?)
     }
 
     /// Returns these balances, however many. Unknown ones are omitted.
@@ -148,12 +143,6 @@ impl GiftCards {
         &self,
         request: &BalanceRequest,
     ) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
-        let spends = |(_, change): &(BalanceId, BalanceChange)| matches!(change, BalanceChange::Take { purpose, .. } if !purpose.is_correction());
-        if self.is_frozen() && request.changes.iter().any(spends) {
-            let detail =
-                "Gift cards are frozen since the shop was restored. An administrator has to read the notice on Today.";
-            return Err(Problem::definite(ProblemKind::BalancesUnavailable, detail));
-        }
         let answers = self.catalogs.change_balances(request).await?;
         // Also after a later change, in case the settings could not be saved when the first card was issued.
         if answers.iter().flatten().any(|answer| answer.balance.card().is_some())

@@ -13,13 +13,15 @@ use crate::people::accounts::{AccountError, comparison_form};
 use argon2::PasswordHash;
 use domain::account::Email;
 use domain::balance::BalanceId;
+use domain::check::{DoubtfulTitles, Loss};
 use domain::discount::CodeName;
 use domain::till::TillLine;
-use domain::{Money, Problem};
+use domain::{Money, Problem, UnixMs};
 use records::{Contents, Fields, Kind};
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -67,6 +69,37 @@ async fn add_account_references(shop: &Shop) -> Result<(), Problem> {
             return if has_accounts { Ok(record.put(&DONE, "", &()).await?) } else { Ok(()) };
         }
     }
+}
+
+/// Up to release 0.7, Today had a notice for each restore and each frozen journal, until an administrator dismissed it.
+pub(crate) async fn is_notice_dismissed(shop: &Shop, key: &str) -> Result<bool, Problem> {
+    const DISMISSAL: Kind<()> = Kind::flag("");
+    let name = format!("{key}-dismissed");
+    if let Some(folder) = &shop.system.check.folder {
+        return Ok(folder.join(name).exists());
+    }
+    shop.settings.loaded().await?;
+    Ok(shop.settings.contents().is_some_and(|contents| contents.has(&DISMISSAL, &name)))
+}
+
+/// Begins a check for each of the latest restores whose notice was not dismissed. The shop has been selling since, so it holds no
+/// titles. A restore of a later release is known to the catalogs, and stays as it is.
+pub(crate) async fn convert_restore_notice(shop: Arc<Shop>) {
+    let check = &shop.system.check;
+    let convert = async || {
+        for restore in check.restores.iter().rev().filter(|_| !shop.settings.current().is_rehearsal()) {
+            let loss = Loss::from_restore(UnixMs(restore.at_ms), Some(UnixMs(restore.backup_ms)));
+            if check.report().await?.check.has_loss(&loss.key) || is_notice_dismissed(&shop, &loss.key).await? {
+                break;
+            }
+            check.begin(Loss { titles: DoubtfulTitles::Evident, ..loss }).await?;
+        }
+        Ok::<(), Problem>(())
+    };
+    while Box::pin(convert()).await.is_err() {
+        tokio::time::sleep(RETRY_PAUSE / 10).await;
+    }
+    check.is_restore_known.store(true, Ordering::SeqCst);
 }
 
 /// Releases 0.2 to 0.7 stored the hash of a password as it was typed, and beside it the hash of its normalised form, if that differs.

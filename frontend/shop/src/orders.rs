@@ -45,7 +45,7 @@ use crate::order_reader::OrderReader;
 use crate::people::customers::Customers;
 use crate::stock::inventory::Inventory;
 use crate::stock::queues::Queues;
-use crate::system::restore_notice::RestoreNotice;
+use crate::system::check::ShopCheck;
 use lookups::Lookups;
 use settings::SettingsStore;
 use std::sync::Arc;
@@ -56,7 +56,7 @@ use tier_clients::orders::Orders;
 /// A method fails with the refusal of the order tier, or with 503 if no replica answers. Every call can be repeated.
 pub struct OrderService {
     pub(crate) changes: ChangeRecord,
-    pub(crate) restore: Option<RestoreNotice>,
+    pub(crate) check: ShopCheck,
     pub(crate) orders: Arc<Orders>,
     pub(crate) customers: Arc<Customers>,
     pub(crate) lookups: Lookups,

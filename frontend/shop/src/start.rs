@@ -38,10 +38,8 @@ use crate::stock::queues::Queues;
 use crate::stock::unrecognised::UnrecognisedBooks;
 use crate::system::SystemServices;
 use crate::system::census::Census;
-use crate::system::dismissals::Dismissals;
-use crate::system::frozen_notices::FrozenNotices;
+use crate::system::check::ShopCheck;
 use crate::system::health::ReplicaHealth;
-use crate::system::restore_notice::RestoreNotice;
 use crate::system::served_by::ServedBy;
 use crate::till::Till;
 use crate::till::link::SquareLink;
@@ -135,13 +133,11 @@ impl Shop {
         let inventory = Inventory::new(clients, browse.clone(), Arc::clone(&queues), on_order.clone());
         let visitor_limits = Arc::new(VisitorLimits::new(Arc::clone(&reader), secret));
         let changes = ChangeRecord::new(Arc::clone(catalogs));
-        let dismissals = Dismissals::new(Arc::clone(&settings), objects.is_none().then(|| config.paths.root()));
-        let restore = RestoreNotice::new(&secrets.restores, Arc::clone(&settings), changes.clone(), dismissals.clone());
-        let frozen = FrozenNotices { clients: clients.clone(), dismissals };
-        let gift_cards = Arc::new(GiftCards::new(catalogs, &settings, &currency, restore.clone(), secret));
+        let check = ShopCheck::new(clients.clone(), &secrets.restores, config.paths.root());
+        let gift_cards = Arc::new(GiftCards::new(catalogs, &settings, &currency, secret));
         let balances = Arc::new(OrderBalances::new(orders, &queues, &gift_cards));
         let order_service = Arc::new(OrderService {
-            restore: restore.clone(),
+            check: check.clone(),
             orders: Arc::clone(orders),
             customers,
             changes: changes.clone(),
@@ -183,7 +179,7 @@ impl Shop {
             mailer,
             people: people_services(store, &settings, secrets, readiness, sign_outs),
             books: book_services(store, clients, secrets, readiness, browse, sourcing, config.library_api_url.as_ref()),
-            system: SystemServices { health, census, served_by: ServedBy::new(config.name.as_str()), frozen, restore },
+            system: SystemServices { health, census, served_by: ServedBy::new(config.name.as_str()), check },
             pages,
             settings,
             changes,
@@ -204,6 +200,8 @@ impl Shop {
         let shop = Arc::clone(self);
         task::spawn(async move { shop.people.staff.sign_outs.keep_current().await });
         task::spawn(crate::old_formats::rewrite(Arc::clone(self)));
+        task::spawn(crate::old_formats::convert_restore_notice(Arc::clone(self)));
+        task::spawn(crate::admin::check::keep_watching(Arc::clone(self)));
         task::spawn(Arc::clone(&self.orders).run_outbox());
         task::spawn(self.till.clone().keep_finishing());
         task::spawn(Arc::clone(&self.square).keep_fetching());

@@ -29,7 +29,7 @@ use shop::people::accounts::invitation;
 use std::pin::Pin;
 use web::{headers, visitor};
 use wire::call::SCOPE;
-use wire::calls::{IsSampleShop, ReadInvitation};
+use wire::calls::{FinishChecking, IsSampleShop, ReadInvitation};
 
 /// Maximum size of a push from another replica, in bytes.
 const PUSH_BYTES: usize = 4 * 1024 * 1024;
@@ -65,6 +65,9 @@ fn internal_endpoints() -> Vec<Endpoint> {
         handle(import_settings::read).and(handle(import_settings::store_layout)),
         handle(async |shop: Data<Shop>, _: ReadInvitation| {
             Ok(invitation::issue(&shop).await.map_err(Problem::from)?)
+        }),
+        handle(async |shop: Data<Shop>, FinishChecking(by): FinishChecking| {
+            Ok(Box::pin(shop::admin::check::finish(&shop, None, &by)).await?)
         }),
         handle(async |shop: Data<Shop>, _: IsSampleShop| Ok(is_sample_shop(&shop).await?)),
     ]

@@ -123,7 +123,9 @@ impl World {
     pub(crate) fn refuse(&self, refused: Refused) {
         let item = match &refused {
             Refused::Short { lines } => lines[0].item,
-            Refused::HeldElsewhere { item, .. } | Refused::NeedsPatience { item, .. } => *item,
+            Refused::HeldElsewhere { item, .. } | Refused::InDoubt { item } | Refused::NeedsPatience { item, .. } => {
+                *item
+            }
             Refused::OtherBasket { .. } | Refused::NotNow { .. } | Refused::Unsure { .. } => ItemId(1),
         };
         self.refusals.lock().insert(item, refused);

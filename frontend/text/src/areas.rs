@@ -100,7 +100,7 @@ pub use withdrawal::WithdrawalTexts;
 // The macros find the module of an area by the name of its method.
 pub(crate) use desk::{
     access as desk_access, appearance as desk_appearance, backups as desk_backups, badges as desk_badges,
-    books as desk_books, bulk as desk_bulk, changes as desk_changes, checklist as desk_checklist,
+    books as desk_books, bulk as desk_bulk, changes as desk_changes, check as desk_check, checklist as desk_checklist,
     collections as desk_collections, customers as desk_customers, discounts as desk_discounts,
     documents as desk_documents, failures as desk_failures, fakes as desk_fakes, gift_cards as desk_gift_cards,
     imports as desk_imports, lists as desk_lists, offsite as desk_offsite, online as desk_online,
@@ -126,7 +126,7 @@ macro_rules! areas {
 
 areas! {
     accounts, addresses, alarms, book, browse, cart, checkout, corrections, desk, desk_access, desk_appearance,
-    desk_backups, desk_badges, desk_books, desk_bulk, desk_changes, desk_checklist, desk_collections, desk_customers,
+    desk_backups, desk_badges, desk_books, desk_bulk, desk_changes, desk_check, desk_checklist, desk_collections, desk_customers,
     desk_discounts, desk_gift_cards, gift_cards,
     desk_documents, desk_failures, desk_fakes, desk_imports, desk_lists, desk_offsite, desk_online, desk_order_page,
     desk_orders, desk_outcomes, desk_pages, desk_payments, desk_person, desk_plans, desk_reports, desk_scan,

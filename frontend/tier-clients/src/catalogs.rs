@@ -138,9 +138,12 @@ impl Catalogs {
         futures::StreamExt::filter_map(calls, std::future::ready)
     }
 
-    /// Whether all units of a book are at replicas that do not answer, as far as the ready catalogs know. Asks a catalog only
-    /// while one is down. When all are ready, a replica without units can get some from the others.
+    /// Whether all units of a book are in doubt, or at replicas that do not answer, as far as the ready catalogs know. When all are
+    /// ready, a replica without units can get some from the others.
     pub async fn held_elsewhere(&self, item: ItemId) -> bool {
+        if !self.in_doubt([item].into()).await.is_empty() {
+            return true;
+        }
         let ready = self.fleet().ready();
         if ready.len() == self.fleet().members().len() || self.are_all_represented() {
             return false;

@@ -197,7 +197,7 @@ impl PageRefusal {
         let settings = shop.settings.current();
         let (lede, reason) = match self.problem.kind {
             ProblemKind::OrderLimit => (help, texts.failures().order_limit_rule(settings.max_unpaid_copies())),
-            ProblemKind::NoSuchOrder if shop.system.restore.as_ref()?.is_recent() => {
+            ProblemKind::NoSuchOrder if shop.system.check.is_restore_recent() => {
                 (texts.failures().order_may_be_lost(), help.into())
             }
             _ => return None,

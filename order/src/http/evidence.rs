@@ -8,6 +8,7 @@ use domain::{Problem, ProblemKind};
 use order_rules::evidence::lost_sale;
 use replica::{Evidence, ReadEvidence};
 use serve::CallResult;
+use std::collections::BTreeSet;
 use wire::calls::ReopenActor;
 use wire::evidence::{LastSales, LastSalesRequest};
 
@@ -21,20 +22,22 @@ pub(super) async fn highest(app: Data<AppState>, ReadEvidence { actor }: ReadEvi
 
 /// The sales of one actor after an entry, as far as orders here contain them, one part at a time.
 pub(super) async fn sales(app: Data<AppState>, request: LastSalesRequest) -> CallResult<LastSalesRequest> {
-    let LastSalesRequest { actor, after, from, close } = request;
+    let LastSalesRequest { actor, after, from, close, lost_orders } = request;
+    let mut former_actors = BTreeSet::new();
     if close {
         app.coordinator.closed_actors.close(actor, after).await;
         // A sale may still be in the writer's queue although its caller has left.
         app.coordinator.replica.settled().await?;
         // The actor's last steps may be in one order replica only. Without them, this one could ask the catalog that stands in to
         // ship an order that is cancelled and refunded.
-        app.coordinator.links.catch_up_with_all().await.map_err(|error| {
+        former_actors = app.coordinator.links.catch_up_without(&lost_orders).await.map_err(|error| {
             let detail = format!("it can't read the journals of the other order replicas: {error}");
             Problem::definite(ProblemKind::EvidenceUnavailable, detail)
         })?;
     }
     let SoldBy { orders, next } = app.coordinator.store.sold_by(actor, after.max(from), MAX_SALES).await?;
-    Ok(LastSales { sales: orders.iter().filter_map(|order| lost_sale(order, actor, after)).collect(), next })
+    let sales = orders.iter().filter_map(|order| lost_sale(order, actor, after)).collect();
+    Ok(LastSales { sales, next, former_actors })
 }
 
 pub(super) async fn reopen(app: Data<AppState>, ReopenActor(actor): ReopenActor) -> CallResult<ReopenActor> {

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use tests::commands::{back_up, done, output_text, restore};
+use tests::commands::{back_up, done, finish_checking, output_text, restore};
 use tests::counter::{Clerk, list_of};
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::{TASK_TIMEOUT, until_status};
@@ -279,6 +279,9 @@ async fn open_release(commit: &str, route: Route<'_>) -> (Cluster, Value) {
         Route::OffsiteCopy => offsite_sample::restore_into(&shop, &format!("{DATA}/{commit}-offsite.tar.gz")).await,
     }
     shop.opens().await;
+    if !matches!(route, Route::Update | Route::Postgres(_)) {
+        finish_checking(&shop).await;
+    }
     for name in shop.names(Tier::Catalog) {
         let shelf = json!(shop.shelf(name).await.expect("books"));
         assert!(includes(&shelf, &expected["items"]), "{name}: {shelf}");
@@ -374,10 +377,7 @@ async fn works_as_since_format_6(shop: &Cluster, expected: &Value, route: Route<
     works_as_since_format_5(shop, expected, route).await;
     offers::reads_books(shop, expected).await;
     offers::reads_codes_and_card(shop, expected).await;
-    // A restore freezes cards and limited codes.
-    if matches!(route, Route::Update) {
-        offers::spends_the_rest(shop, expected).await;
-    }
+    offers::spends_the_rest(shop, expected).await;
     offers::remembers_the_till(shop, &expected["till"]).await;
     offers::charges_tax_by_zip_code(shop, &expected["zip_rates"]).await;
 }

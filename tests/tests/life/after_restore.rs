@@ -6,7 +6,7 @@ use std::fs;
 use std::process::Output;
 use stripe_double::{Fault, Operation, Times};
 use tempfile::TempDir;
-use tests::commands::{back_up, beside, output_text, restore};
+use tests::commands::{back_up, beside, count_book, finish_checking, output_text, restore};
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::gift_cards::{GiftCard, order, order_body, send_order};
 use tests::online::{API_URL, PayingShop};
@@ -33,18 +33,35 @@ async fn a_restore_keeps_settings_is_shown_on_today_and_refuses_older_data() {
     shop.wipe("catalogB");
     shop.opens().await;
     service.desk = at_desk(shop, "Ann").await;
-    service
-        .desk
-        .wait_for_text("/desk/today", &["The shop has been restored to how it was on", "then count your stock"])
+    service.desk.wait_for_text("/desk/today", &["The shop has gone back to a backup", "Count your stock."]).await;
+    finish_checking(shop).await;
+    assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["The shop has gone back to a backup"]);
+}
+
+/// Release 0.7 recorded a restore only in a file, and showed a notice until an administrator dismissed it.
+#[tokio::test]
+async fn an_open_notice_of_an_earlier_release_becomes_a_check() {
+    for is_dismissed in [false, true] {
+        let shop = Cluster::builder().carts(0).in_files().bare();
+        fs::create_dir_all(shop.paths().root()).expect("a folder");
+        fs::write(shop.paths().secrets().join("restore.token"), "1790000002000 1790000001000\n").expect("written");
+        if is_dismissed {
+            fs::write(shop.paths().root().join("restore-1790000002000-dismissed"), "").expect("written");
+        }
+        tests::commands::done(
+            &shop,
+            "catalog",
+            &["init", "--name", "catalogA", "--seed", &shop.seed().to_string_lossy()],
+        )
         .await;
-    assert_lacks_wording(
-        &service.follows("/desk/restore/dismiss", &[]).await.text,
-        &["The shop has been restored to how it was on"],
-    );
+        shop.opens().await;
+        shop.customer().buys(1, 1).await.expect("the shop has been selling since");
+        assert_eq!(tests::commands::succeeds(&shop, &["checked"]).await.contains("The check has ended"), !is_dismissed);
+    }
 }
 
 #[tokio::test]
-async fn gift_cards_are_frozen_until_the_notice_is_read() {
+async fn gift_cards_are_frozen_until_the_check_ends() {
     let mut service = Service::start_with(Cluster::builder().in_files()).await;
     let shop = &service.shop;
     let card = GiftCard::issue(shop, 5000).await;
@@ -57,7 +74,7 @@ async fn gift_cards_are_frozen_until_the_notice_is_read() {
     shop.opens().await;
     service.desk = at_desk(shop, "Ann").await;
 
-    service.desk.wait_for_text("/desk/today", &["are frozen until you hide this notice"]).await;
+    service.desk.wait_for_text("/desk/today", &["codes with limited uses can’t be spent"]).await;
     card.wait_for_balance(shop, 4000).await;
     card.spend(shop, "frozen", 1).await.is_problem(503, "balances-unavailable");
     let with_card = order_body(&[(1, 1)], &[&card]);
@@ -73,7 +90,7 @@ async fn gift_cards_are_frozen_until_the_notice_is_read() {
     service.submits("/desk/gift-cards", &[&issue[..], &[("own_code", &missing.code)]].concat()).await;
     assert_eq!(GiftCard::from_code(shop, &missing.code).await.id, missing.id);
 
-    service.submits("/desk/restore/dismiss", &[]).await;
+    finish_checking(shop).await;
     assert_eq!(order(shop, 201, &with_card).await.integer("/gift_card_cents"), 1070);
 }
 
@@ -172,7 +189,7 @@ async fn a_rehearsal_runs_beside_the_shop_and_sends_nothing() {
 }
 
 #[tokio::test]
-async fn overdue_orders_of_a_backup_wait_until_the_notice_is_dismissed() {
+async fn overdue_orders_of_a_backup_wait_until_the_check_ends() {
     let clock = ShiftedClock::new(0).expect("a clock");
     let settings = [("collection_payments", "in-advance")];
     let mut service = Service::start_with_settings(Cluster::builder().in_files().clock(&clock), STOCK, &settings).await;
@@ -183,6 +200,7 @@ async fn overdue_orders_of_a_backup_wait_until_the_notice_is_dismissed() {
     shop.closes().await;
     restore(shop, &[&file]).await;
     shop.opens().await;
+    count_book(shop, 2, 1).await;
     PlacedOrder::place_for(&service, &[(2, 1)], Some(customer)).await;
     shop.closes().await;
     clock.set(40 * 24 * 3600);
@@ -194,7 +212,7 @@ async fn overdue_orders_of_a_backup_wait_until_the_notice_is_dismissed() {
         "only the new order has lapsed"
     );
     service.desk = at_desk(shop, "Ann").await;
-    service.submits("/desk/restore/dismiss", &[]).await;
+    finish_checking(shop).await;
     service.mail(EMAIL, &old.subject("Order cancelled, as it was not paid in time")).await;
 }
 
@@ -216,6 +234,7 @@ async fn after_a_restore_a_gift_stays_given_and_the_link_of_a_lost_one_is_not_re
     shop.closes().await;
     restore(&shop, &[&file]).await;
     shop.opens().await;
+    finish_checking(&shop).await;
     give(&early).await.has_status(409);
     assert_ne!(give(&late).await.has_status(303).headers["location"], lost.has_status(303).headers["location"]);
 }

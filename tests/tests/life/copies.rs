@@ -7,7 +7,7 @@ use super::{
 use reqwest::Method;
 use serde_json::Value;
 use std::fs;
-use tests::commands::{copy_files, done};
+use tests::commands::{copy_files, done, finish_checking};
 use tests::desk::at_desk;
 use tests::{Answer, Cluster, Crowd, wait_until};
 
@@ -58,8 +58,9 @@ async fn live_backup_restores_as_a_new_actor_with_exact_stock() {
     }
     assert_ne!(actor_of(&shop, "catalogB").await, before);
     shop.wait_for_agreement(AGREEMENT).await;
-    // The units of the replaced data can be sold without any further action of the operator.
+    // The units of the replaced data are taken over without any further action of the operator.
     wait_for_stranded(&shop, "catalogB", 0).await;
+    finish_checking(&shop).await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
     assert_eq!(shop.sold().await, stock(60), "every unit is sold exactly once");
     shop.assert_only_orders(&bought).await;
@@ -148,6 +149,7 @@ async fn backup_and_orders_restore_lost_catalogs_without_overselling() {
         "{output}"
     );
     wait_for_stranded(&shop, "catalogA", 0).await;
+    finish_checking(&shop).await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
     let mut stocked = stock(15);
     stocked.insert(5, 1);
@@ -203,7 +205,7 @@ async fn restoring_data_with_its_witness_is_bounded_and_alerts() {
     shop.stop("catalogA").await;
     shop.restart("catalogA").await;
     let forked = refused(&shop, "catalog", &["retire", "catalogA"]).await;
-    assert!(forked.contains("two histories"), "{forked}");
+    assert!(forked.contains("catalogA holds another history"), "{forked}");
     shop.stop("catalogA").await;
     shop.wipe("catalogA");
     shop.restart("catalogA").await;

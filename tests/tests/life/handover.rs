@@ -5,7 +5,7 @@ mod under_load;
 use crate::{AGREEMENT, buys, buys_the_rest, passes_its_checks, readyz, shares, shop_with, stock};
 use reqwest::Method;
 use serde_json::{Value, json};
-use tests::commands::{back_up, done, output_text, restore};
+use tests::commands::{back_up, done, finish_checking, output_text, restore};
 use tests::desk::at_desk;
 use tests::discounts::{FREE_PRICES, save_code};
 use tests::gift_cards::{GiftCard, order_body, send_order};
@@ -58,6 +58,7 @@ fn forget_heirs(shop: &Cluster) {
     for name in CATALOGS {
         let database = rusqlite::Connection::open(shop.data_of(name).join("catalog.db")).expect("the database");
         assert_eq!(database.execute("delete from fact where name = 'heirs'", []), Ok(1));
+        database.execute_batch("drop table shop_check; drop table doubt").expect("dropped");
         database.pragma_update(None, "user_version", 16).expect("written");
     }
 }
@@ -93,8 +94,18 @@ async fn orders_are_cancelled_and_copies_sold_again_while_either_catalog_is_stop
 
 #[tokio::test]
 async fn deliveries_counts_and_imports_count_once_across_a_stop() {
-    let service = shop_with_singles().await;
-    let (shop, api) = (&service.shop, ApiClient::new(&service, "Stock", "manager").await);
+    stock_books_across_stops(&shop_with_singles().await).await;
+}
+
+#[tokio::test]
+async fn deliveries_counts_and_imports_count_once_across_a_stop_with_postgres() {
+    let stock = seed::books(SINGLES.map(|item| (item, 1)));
+    stock_books_across_stops(&Service::start_with_settings(Cluster::pairs().carts(1).in_postgres(), &stock, &[]).await)
+        .await;
+}
+
+async fn stock_books_across_stops(service: &Service) {
+    let (shop, api) = (&service.shop, ApiClient::new(service, "Stock", "manager").await);
     let delivery: Value = SINGLES.iter().map(|item| json!({"item": item, "quantity": 2})).collect();
     let count_all = async |key: &str, counted: u64| {
         for item in SINGLES {
@@ -107,15 +118,17 @@ async fn deliveries_counts_and_imports_count_once_across_a_stop() {
         count_all(name, 0).await;
         api.post_with_key("/deliveries", name, &delivery).await.has_status(200);
         let rows = (1..=6).map(|nth| format!("{name}-{nth},Book {nth},novels,5,1\n")).collect::<Vec<_>>().concat();
-        let imported = import(&service, &format!("sku,title,topic,price,units\n{rows}"), &["--books"]).await;
+        let imported = import(service, &format!("sku,title,topic,price,units\n{rows}"), &["--books"]).await;
         assert!(imported.status.success(), "{}", output_text(&imported));
+        let book = json!({"details": {"sku": name, "title": name}, "price_cents": 500, "copies": 1});
+        assert_eq!(api.post("/books", &book).await.json()["is_new"], true);
         shop.restart(name).await;
         count_all(name, 0).await;
         api.post_with_key("/deliveries", name, &delivery).await.has_status(200);
         wait_for_copies(shop, 2).await;
     }
     let shelf = shop.shelf("catalogB").await.expect("the books");
-    assert_eq!(shelf.iter().skip(8).map(|item| item.count).collect::<Vec<_>>(), [1; 12]);
+    assert_eq!(shelf.iter().skip(8).map(|item| item.count).collect::<Vec<_>>(), [1; 14]);
 }
 
 #[tokio::test]
@@ -151,6 +164,7 @@ async fn a_backup_made_during_a_stop_restores_orders_that_need_only_one_catalog(
     service.shop.closes().await;
     restore(&service.shop, &[&file]).await;
     service.shop.opens().await;
+    finish_checking(&service.shop).await;
     service.shop.closes().await;
     forget_heirs(&service.shop);
     service.shop.opens().await;
@@ -252,6 +266,7 @@ async fn a_lost_stand_in_is_retired_with_the_sales_that_it_made() {
     wait_for_reason(&shop, "catalogB", "bookend catalog retire catalogA").await;
     done(&shop, "catalog", &["retire", "catalogA"]).await;
     shop.wait_until_ready("catalogB").await;
+    finish_checking(&shop).await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
     assert_eq!(shop.sold().await, stock(4));
     shop.opens().await;

@@ -1,6 +1,7 @@
 //! Shops on several machines, with customers on another one.
 
 mod far_apart;
+mod lost;
 mod names;
 mod over_ssh;
 

@@ -14,6 +14,7 @@ mod handover;
 mod imports;
 mod installation;
 mod join;
+mod losses;
 #[cfg(target_os = "linux")]
 mod machines;
 mod missing_disk;

@@ -4,7 +4,7 @@ use super::{assert_start_refused, objection, readyz, stock};
 use pg_cluster::Cluster as Database;
 use std::fs;
 use std::time::Duration;
-use tests::commands::output_text;
+use tests::commands::{finish_checking, output_text};
 use tests::{Cluster, Ports, new_list, seed, wait_until};
 
 /// A closed shop in files with one order and one list, and an empty PostgreSQL.
@@ -66,6 +66,10 @@ async fn the_place_that_a_shop_has_left_is_refused_with_postgres() {
     assert!(["catalog.db", "order.db", "cart.db"].iter().all(|file| in_use.contains(file)), "{in_use}");
     let in_use = objection(shop, &["store", "copy", "--from", "files", "--to", address]).await;
     assert_eq!(in_use.matches("the schema bookend_").count(), 3, "{in_use}");
+    shop.opens().await;
+    shop.customer().buys(1, 1).await.expect_err("the later orders are lost").has_status(503);
+    finish_checking(shop).await;
+    shop.closes().await;
     assert_eq!(it.sells().await, 3);
 }
 

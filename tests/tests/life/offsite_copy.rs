@@ -18,7 +18,7 @@ use std::io::Write as _;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
-use tests::commands::{beside, lose_data, output_text, restore, succeeds};
+use tests::commands::{beside, finish_checking, lose_data, output_text, restore, succeeds};
 use tests::desk::{at_desk, sends_form, sends_from};
 use tests::online::PayingShop;
 use tests::service::Service;
@@ -213,6 +213,7 @@ async fn survives_faults(builder: Builder, store: &[&str]) {
     shop.opens().await;
     service.desk = at_desk(&service.shop, "Ann").await;
     assert_restored(&service, &orders).await;
+    finish_checking(&service.shop).await;
     let next = PlacedOrder::place(&service, &[(2, 1)], None).await;
     assert!(next.json["number"].as_u64() > lost.json["number"].as_u64(), "no number is used twice");
 }

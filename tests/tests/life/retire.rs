@@ -7,8 +7,8 @@ use domain::sale::{Basket, Purchase};
 use domain::{Buyer, ItemId, OrderId, Quantity};
 use reqwest::Method;
 use std::time::Duration;
-use tests::commands::{done, output_text};
-use tests::desk::{at_desk, sends_form};
+use tests::commands::{done, finish_checking, output_text};
+use tests::desk::at_desk;
 use tests::{Cluster, assert_lacks_wording, seed, wait_until};
 
 #[tokio::test]
@@ -24,7 +24,8 @@ async fn what_a_lost_replica_had_left_can_be_sold_to_the_last_unit_once_it_is_re
     let before = done(&shop, "catalog", &["retire", "--list"]).await;
     assert!(before.contains("catalogB was actor") && before.contains("not retired"), "nothing was changed: {before}");
     let output = done(&shop, "catalog", &["retire", "catalogB"]).await;
-    assert_eq!(output.replace("took over", "would take over"), plan, "the retirement matches its dry run");
+    let (takeover, _) = output.split_once("The shop is checking.").expect(&output);
+    assert_eq!(takeover.replace("took over", "would take over"), plan, "the retirement matches its dry run");
     let after = done(&shop, "catalog", &["retire", "--list"]).await;
     assert!(after.contains(": 0 units") && after.contains("retired at entry"), "{after}");
     let late = serde_json::json!([{"item": 1, "to": lost, "at_least": 100, "mode": {"balance": {"keep": 0}}}]);
@@ -55,6 +56,9 @@ async fn unread_sales_of_a_lost_replica_are_kept_once() {
     let output = done(&shop, "catalog", &["retire", "catalogA"]).await;
     assert!(output.contains("and 16 sales that only the order replicas had recorded"), "{output}");
     let key = "after";
+    // catalogB was not running, so it can't tell what else catalogA did.
+    assert_eq!(shop.operator().buys("orderB", 1, 1, "early").await.expect_err("it is in doubt").status, 503);
+    finish_checking(&shop).await;
     let once = shop.operator().buys("orderB", 1, 1, key).await.expect("enough units are in stock");
     bought.extend(unread);
     bought.push(once);
@@ -94,6 +98,7 @@ async fn sales_from_lost_deliveries_are_kept_and_flagged_for_recount() {
     );
 
     shop.restart("catalogA").await;
+    finish_checking(&shop).await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
     let mut expected = stock(4);
     expected.insert(1, 7);
@@ -141,7 +146,7 @@ async fn a_retirement_is_refused_while_a_replica_that_may_know_more_is_down() {
     assert!(list.contains("not retired"), "nothing was changed: {list}");
     done(&shop, "catalog", retire).await;
     let elsewhere = shop.operator().request(Method::POST, taker[1], "/internal/retire");
-    let request = serde_json::json!({"replicas": ["catalogC"], "dry_run": true, "although_it_answers": false, "by": "", "actors": []});
+    let request = serde_json::json!({"replicas": ["catalogC"], "dry_run": true, "although_it_answers": false, "by": "", "actors": [], "lost_orders": []});
     let elsewhere = tests::Answer::to(elsewhere.json(&request)).await;
     assert!(
         elsewhere.status == 409 && elsewhere.text.contains(taker[0]),
@@ -201,9 +206,8 @@ async fn a_running_replica_that_is_retired_sells_at_most_its_units_and_raises_an
         if is_reported { Ok(()) } else { Err(page) }
     })
     .await;
-    let today = browser.wait_for_page("/desk/today", "may have been sold twice").await;
-    let frozen = tests::hidden(&today.text, "actor").expect("a form");
-    sends_form(&browser, &today, "/desk/frozen/dismiss", &[("actor", &frozen)]).await.has_status(303);
+    browser.wait_for_page("/desk/today", "may have been sold twice").await;
+    finish_checking(&shop).await;
     assert_lacks_wording(&browser.opens("/desk/today").await.text, &["may have been sold twice"]);
     shop.stop("catalogA").await;
     shop.restart("catalogA").await;
@@ -298,6 +302,7 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
     }
     shop.restart(lost).await;
     shop.conserves(&stock(30)).await;
+    finish_checking(&shop).await;
     buys_the_rest(&shop, "orderA").await;
     assert_eq!(shop.sold().await, stock(30), "every unit is sold exactly once");
     shop.closes().await;

@@ -6,7 +6,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use tests::commands::{RECIPIENT, back_up, beside, lose_data, output_text, restore, succeeds};
+use tests::commands::{RECIPIENT, back_up, beside, finish_checking, lose_data, output_text, restore, succeeds};
 use tests::{Bought, Cluster, Crowd, Ports, new_list, seed};
 
 pub(super) fn add_to_env_cfg(shop: &Cluster, lines: &str) {
@@ -72,6 +72,7 @@ async fn sales_of_a_lost_catalog_are_restored_from_their_orders() {
         "{output}"
     );
     shop.opens().await;
+    finish_checking(&shop).await;
     bought.extend(buys_the_rest(&shop, "orderB").await);
     assert_eq!(shop.sold().await, stock(10), "every unit is sold exactly once");
     shop.assert_only_orders(&bought).await;
@@ -101,6 +102,7 @@ async fn units_whose_transfer_is_missing_are_not_sold_twice() {
     let output = restore(&shop, &[&back_up(&shop).await]).await;
     assert!(output.contains("Copies in stock: 36.") && output.contains("1 of the carts, lists"), "{output}");
     shop.opens().await;
+    finish_checking(&shop).await;
     assert_eq!(buys_the_rest(&shop, "orderA").await.len() + bought.len(), 40);
     shop.conserves(&stock(10)).await;
 }
@@ -160,6 +162,7 @@ async fn one_backup_is_restored_into_a_database_and_into_files_with_postgres() {
     for store in [address.as_str(), "files"] {
         restore(&shop, &[&file, "--store", store]).await;
         shop.opens().await;
+        finish_checking(&shop).await;
         shop.finds(&confirmed).await;
         shop.customer().get(&list).await.has_status(200);
         let later = buys(&shop, "orderB", 1).await;

@@ -1,6 +1,6 @@
 //! Waiting orders through a lost disk, a restore and a killed frontend, and a wholesaler's list through a week.
 
-use tests::commands::{back_up, done, output_text, restore};
+use tests::commands::{back_up, done, finish_checking, output_text, restore};
 use tests::counter::{Clerk, list_of, wait_for_stock};
 use tests::desk::at_desk;
 use tests::service::Service;
@@ -77,6 +77,7 @@ async fn a_copy_whose_fill_was_lost_is_put_aside_again() {
     shop.restart("catalogB").await;
     done(shop, "catalog", &["retire", "catalogA"]).await;
     shop.restart("catalogA").await;
+    finish_checking(shop).await;
     tests::wait_until(tests::service::TASK_TIMEOUT, "the copy is put aside", async || {
         let journal = done(shop, "catalog", &["dump", "--name", "catalogB"]).await;
         if journal.contains(r#""units":1,"total":1"#) { Ok(()) } else { Err(journal) }

@@ -117,6 +117,7 @@ fn desk(shop: &Cluster, order: u64, import: &str, card: &GiftCard) -> BTreeSet<S
         path if path.starts_with("/desk/books/{id}") => vec![one.filled("1"), one.filled(&IN_CART.to_string())],
         path if path.starts_with("/desk/replicas/{name}") => replicas.iter().map(|name| one.filled(name)).collect(),
         path if path.starts_with("/desk/pages/{id}") => vec![one.filled("picks")],
+        "/desk/machines/{address}/lost" => vec![one.filled("127.0.0.1")],
         "/desk/to-order/titles/{id}" => vec![one.filled("1")],
         path if path.starts_with("/desk/gift-cards/{id}") => vec![one.filled(&card.id)],
         path if path.starts_with(IMPORT) => vec![path.replace(IMPORT, import)],

@@ -78,12 +78,20 @@ impl<'a> Retirer<'a> {
         let lost = now.iter().filter(|(catalog, actor)| self.settled.get(catalog) != Some(actor));
         let replicas: BTreeSet<Replica> = lost.map(|(catalog, _)| *catalog).collect();
         if replicas.is_empty() {
+            // A journal with two histories begins a check by itself.
+            drop(tokio::time::timeout(within, self.shop.operate("checked", &[])).await);
             return;
         }
         let from_ms = run_context.now_ms();
         let names = replicas.iter().map(|replica| replica.as_str());
         let arguments: Vec<&str> = ["retire", "--by", "operator"].into_iter().chain(names).collect();
-        let ended = tokio::time::timeout(within, self.shop.operate("catalog", &arguments)).await;
+        // Nobody counts here, so that the judge sees what the retirement alone has recovered.
+        let retire_and_finish = async {
+            let output = self.shop.operate("catalog", &arguments).await?;
+            let finished = self.shop.operate("checked", &[]).await?;
+            Ok::<_, ChaosError>(if output.status.success() && !finished.status.success() { finished } else { output })
+        };
+        let ended = tokio::time::timeout(within, retire_and_finish).await;
         let (done, says) = match ended {
             Ok(Ok(output)) => (output.status.success(), output_text(&output)),
             Ok(Err(error)) => (false, error.to_string()),

@@ -2,6 +2,7 @@
 
 use crate::disk::Tables;
 use domain::balance::{BalanceChange, BalanceId};
+use domain::check::{Check, TitleDoubt};
 use domain::customer::{CustomerId, Handover, Payment, Terms};
 use domain::follow_up::FollowUp;
 use domain::order::Purchase;
@@ -10,6 +11,7 @@ use domain::{FulfilmentStep, ItemId, Money, OrderId};
 use journal::{ActorId, Arrived};
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
+use std::sync::Arc;
 use stock::command::Command;
 use stock::{Balances, Batch, Book, KnownSale, Numbers, Op, Reference, Rows};
 
@@ -66,6 +68,12 @@ pub enum Fault {
     NoHandoverInSighting,
     /// A lost stand-in is retired without the catalog for which it stood in.
     NoJointRetirement,
+    /// A retirement adopts lost sales, but not their packing, shipping or cancellation.
+    NoAdoptedSteps,
+    /// A retirement adopts the sale of a lost book without the book.
+    NoLostBooks,
+    /// A check ends without booking again what gift cards have paid for orders.
+    NoRebooking,
 }
 
 /// The state computed from the catalogs' journals.
@@ -80,6 +88,9 @@ pub struct Shop {
     pub references: BTreeMap<String, Reference>,
     /// The replica name of each actor.
     pub incarnations: BTreeMap<ActorId, String>,
+    pub balances: Balances,
+    pub check: Arc<Check>,
+    pub doubts: BTreeMap<ItemId, TitleDoubt>,
     /// The highest order number in use.
     pub highest: u64,
     /// Units that other actors promised and whose entries have not been read. Only faults count them.
@@ -131,6 +142,13 @@ impl Tables for Catalog {
             shop.advances.entry(*order).or_default().extend(step);
         }
         shop.references.extend(books.new_references().map(|(name, done)| (name.clone(), *done)));
+        shop.balances.balances.extend(&books.balances().balances);
+        shop.balances.draws.extend(&books.balances().draws);
+        shop.check = Arc::clone(books.losses());
+        for (item, TitleDoubt { raised, confirmed }) in books.changed_doubts() {
+            let stored = shop.doubts.entry(item).or_default();
+            *stored = TitleDoubt { raised: stored.raised.max(raised), confirmed: stored.confirmed.max(confirmed) };
+        }
         shop.incarnations.extend(batch.opened().iter().cloned());
         shop.highest = shop.highest.max(books.highest_number());
         Ok(())
@@ -210,7 +228,15 @@ impl Rows for Seen<'_> {
     }
 
     fn balances(&self, _: &[(BalanceId, BalanceChange)]) -> Result<Balances, Infallible> {
-        Ok(Balances::default())
+        Ok(self.shop.balances.clone())
+    }
+
+    fn losses(&self) -> Arc<Check> {
+        Arc::clone(&self.shop.check)
+    }
+
+    fn doubts(&self, _: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, TitleDoubt>, Infallible> {
+        Ok(self.shop.doubts.clone())
     }
 }
 

@@ -1,6 +1,6 @@
 //! Runs the model checker stateright on a model, within limits.
 
-use crate::{balances, explore, payments};
+use crate::{balances, explore, losses, payments};
 use stateright::{Checker, HasDiscoveries, Model};
 use std::hash::Hash;
 use std::time::{Duration, Instant};
@@ -53,6 +53,11 @@ pub fn explore_balance(
     limits: Limits,
     until: Option<&'static str>,
 ) -> Explored<balances::Action> {
+    run(model, limits, until)
+}
+
+/// Like [`explore_shop`], for the trade around a lost stand-in.
+pub fn explore_losses(model: losses::Model, limits: Limits, until: Option<&'static str>) -> Explored<losses::Action> {
     run(model, limits, until)
 }
 

@@ -1,5 +1,6 @@
 //! Verification of the protocol: runs the product's pure decision code in every order ([`explore`] for the stock,
-//! [`payments`] for online payment, [`balances`] for gift cards and codes) and in many random simulations ([`simulation`]).
+//! [`payments`] for online payment, [`balances`] for gift cards and codes, [`losses`] for a lost stand-in) and in many random
+//! simulations ([`simulation`]).
 //!
 //! It uses no process, socket, clock or disk. The crate `chaos` tests real ones.
 
@@ -8,6 +9,7 @@ pub mod catalog;
 pub mod checker;
 pub mod disk;
 pub mod explore;
+pub mod losses;
 pub mod payments;
 mod peers;
 pub mod simulation;

@@ -3,7 +3,7 @@
 //! Repairs nothing: the journals are authoritative. To repair a replica with different tables, restart it with an empty data
 //! directory.
 
-use super::{balances, books, changes, covers, whole};
+use super::{balances, books, changes, covers, doubts, whole};
 use domain::sale::SaleRef;
 use domain::{ItemId, OrderId};
 use journal::{ActorId, Entry};
@@ -107,6 +107,7 @@ impl Fold {
         self.compare_sales(with)?;
         self.compare_covers(with)?;
         self.differences.extend(balances::differences(with, &self.shelf)?);
+        self.differences.extend(doubts::differences(with, &self.shelf)?);
         let stored = whole::every_reference(with)?;
         for name in stored.keys().chain(self.references.keys()).collect::<BTreeSet<_>>() {
             let (table, journal) = (stored.get(name), self.references.get(name));

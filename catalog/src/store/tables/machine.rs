@@ -1,13 +1,15 @@
 //! Connects the writer to the catalog's tables: loads and saves the data of a batch. The crate `stock` decides.
 
 use super::books::write_books;
-use super::{Tables, balances, covers, ledger};
+use super::{Tables, balances, covers, doubts, ledger};
 use crate::followers::ChangedBooks;
 use config::ReplicaName;
+use domain::check::Check;
 use journal::{ActorId, Arrived};
 use replica::Stored;
 use sql::Data;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use stock::command::Command;
 use stock::{Batch, Numbers, Op};
 
@@ -28,6 +30,7 @@ struct CachedFacts {
     highest: u64,
     /// Whether this actor has used an order number yet.
     has_issued_number: bool,
+    losses: Arc<Check>,
 }
 
 impl CatalogTables {
@@ -52,12 +55,13 @@ impl Stored for CatalogTables {
         } else {
             let (highest, has_issued_number) = ledger::numbers(database, me, self.replica.letter())?;
             let incarnations = ledger::incarnations(database)?;
-            self.cached.insert(CachedFacts { incarnations, highest, has_issued_number })
+            let losses = Arc::new(doubts::losses(database)?);
+            self.cached.insert(CachedFacts { incarnations, highest, has_issued_number, losses })
         };
         let before = |(actor, replica): (&ActorId, &String)| *actor != me && replica == self.replica.as_str();
         let may_have_unseen_numbers = !cached.has_issued_number && cached.incarnations.iter().any(before);
         let numbers = Numbers::new(self.replica.letter(), cached.highest, may_have_unseen_numbers);
-        Batch::load(&Tables(database), me, numbers, (self.now_ms)(), commands, arrived)
+        Batch::load(&Tables(database, &cached.losses), me, numbers, (self.now_ms)(), commands, arrived)
     }
 
     fn save(&self, database: &dyn Data, batch: &Batch) -> sql::Result<()> {
@@ -66,6 +70,7 @@ impl Stored for CatalogTables {
         books.check().map_err(|overdrawn| sql::Error::Refused(Box::new(overdrawn)))?;
         write_books(database, &books.changed_books().collect::<Vec<_>>())?;
         balances::write(database, books)?;
+        doubts::write(database, books, self.cached.as_ref().map(|cached| &*cached.losses))?;
         covers::keep(database, batch.images())?;
         let highest_before = self.cached.as_ref().map_or(0, |cached| cached.highest);
         ledger::write_ledger(database, &ledger::LedgerChanges { shelf: books, opened: batch.opened(), highest_before })
@@ -81,6 +86,7 @@ impl Stored for CatalogTables {
         let me = books.me();
         cached.incarnations.extend(batch.opened().iter().cloned());
         cached.highest = cached.highest.max(books.highest_number());
+        cached.losses = Arc::clone(books.losses());
         let lane = Numbers::lane(self.replica.letter());
         let is_issued_here =
             |sale: &stock::KnownSale| sale.at.actor == me && sale.sale.number.0 % Numbers::LANES == lane;

@@ -125,6 +125,7 @@ impl BookChanges {
             | Op::HandOver(_)
             | Op::After { .. }
             | Op::Skip { .. }
+            | Op::Check(_)
             | Op::Balance(_)
             | Op::Note { .. } => (),
         }

@@ -245,12 +245,8 @@ fn every_tier_is_needed() {
 }
 
 #[test]
-fn a_second_frontend_needs_the_plain_one() {
-    assert_eq!(
-        mistakes_in(&SMALLEST.replace("frontend_", "frontendB_")),
-        "env.cfg has 1 mistake:\n  line 1: frontendB needs a plain `frontend` as well, at the address that customers use: \
-         add `frontend_ip` and `frontend_port`"
-    );
+fn the_first_frontend_may_be_gone() {
+    Roster::parse(&SMALLEST.replace("frontend_", "frontendB_"), "env.cfg".as_ref()).expect("its machine was lost");
 }
 
 #[test]

@@ -9,6 +9,7 @@ impl Batch {
     /// Adds new books, and changes the fields of known ones. Their units stay.
     pub(super) fn shelve(&mut self, books: Vec<NewBook>, entry_writer: &mut EntryWriter<Op>) -> Shelved {
         let mut shelved = Shelved::default();
+        let mut added = Vec::new();
         for NewBook { id, mut fields, units, drawn } in books {
             let there = self.shelf.book(id).filter(|book| book.exists());
             // The same SKU or ISBN means that the request is a retry after a lost answer.
@@ -45,6 +46,7 @@ impl Batch {
             self.write_each(entry_writer, ops);
             if !exists {
                 shelved.added += 1;
+                added.push(id);
                 let delta = i64::try_from(units.unwrap_or(0)).unwrap_or(i64::MAX);
                 let minted = self.shelf.adjust(id, delta, &opening_reference(id));
                 let opened = self.write_all(entry_writer, minted);
@@ -55,6 +57,8 @@ impl Batch {
                 shelved.other_units += u64::from(self.shelf.book(id).is_none_or(|book| book.total() != units));
             }
         }
+        // No earlier loss is about these.
+        self.write_each(entry_writer, self.shelf.confirm(added));
         shelved
     }
 }

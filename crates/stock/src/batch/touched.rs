@@ -46,12 +46,15 @@ impl Touched {
             Command::Retire { .. }
             | Command::HandOver { .. }
             | Command::Keep(_)
+            | Command::BeginCheck(_)
+            | Command::EndCheck(_)
             | Command::SkipNumbers { .. }
             | Command::Note { .. } => (),
             Command::Caused { command, .. } => self.command(command),
             Command::ChangeBalances(request) => self.balances.extend(&request.changes),
             Command::Inherit { items, .. } => self.items.extend(items),
-            Command::Adopt { sales, .. } => {
+            Command::Rebook(entries) => self.balances.extend(entries.iter().map(|entry| (entry.balance, entry.change))),
+            Command::AddLostBooks(sales) | Command::Reclaim { sales, .. } | Command::Adopt { sales, .. } => {
                 self.orders.extend(sales.iter().map(|placed| placed.sale.order));
                 self.items.extend(sales.iter().flat_map(|placed| &placed.sale.lines).map(|line| line.item));
             }

@@ -65,7 +65,7 @@ impl Batch {
             return Ok(false);
         };
         self.write_each(entry_writer, self.shelf.missed_cancellations(&sale, &placed.advances));
-        self.write_each(entry_writer, self.shelf.adopt_release(&sale, placed, from, lost_deliveries)?);
+        self.write_doubting(entry_writer, self.shelf.adopt_release(&sale, placed, from, lost_deliveries)?);
         self.settle(order, entry_writer);
         Ok(true)
     }

@@ -178,7 +178,7 @@ proptest! {
                 prop_assert!(!sale.lines.is_empty() && sale.at_ms <= range::LAST_MS);
                 vec![sale.number.0]
             }
-            Op::Open { .. } | Op::Void { .. } | Op::Retire { .. } | Op::HandOver(_) | Op::After { .. } | Op::Note { .. } => Vec::new(),
+            Op::Open { .. } | Op::Void { .. } | Op::Retire { .. } | Op::HandOver(_) | Op::After { .. } | Op::Note { .. } | Op::Check(_) => Vec::new(),
             Op::Advance { at_ms, .. } | Op::Fill { at_ms, .. } | Op::CancelLine { at_ms, .. } | Op::Shortage { at_ms, .. } => vec![*at_ms],
             Op::Release { release, at_ms, .. } => vec![*at_ms, release.cents],
         };

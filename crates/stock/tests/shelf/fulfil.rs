@@ -287,6 +287,8 @@ fn an_adopted_sale_keeps_its_cancellations() {
     for op in heir.shelf.adopt(&recorded, &[SMALL], &BTreeSet::new()).expect("enough units") {
         heir.write(op);
     }
+    let rest = heir.shelf.inherit(BOOK, SMALL).expect("no stock is negative").expect("a unit is left");
+    heir.write(rest);
     assert_eq!(heir.units(), 3, "its own two, and the cancelled one");
 }
 

@@ -1,9 +1,11 @@
 //! Stored data without any rows, for tests of batches.
 
 use domain::balance::{BalanceChange, BalanceId};
+use domain::check::{Check, TitleDoubt};
 use domain::{FulfilmentStep, ItemId, OrderId};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
+use std::sync::Arc;
 use stock::{Balances, Book, KnownSale, Reference, Rows};
 
 pub(crate) struct NoRows;
@@ -29,5 +31,13 @@ impl Rows for NoRows {
 
     fn balances(&self, _: &[(BalanceId, BalanceChange)]) -> Result<Balances, Infallible> {
         Ok(Balances::default())
+    }
+
+    fn losses(&self) -> Arc<Check> {
+        Arc::default()
+    }
+
+    fn doubts(&self, _: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, TitleDoubt>, Infallible> {
+        Ok(BTreeMap::new())
     }
 }

@@ -104,8 +104,13 @@ fn units_after(commands: Vec<Command>) -> u64 {
 
 #[test]
 fn a_count_is_booked_once_and_never_below_zero() {
-    let count =
-        |difference| Command::BookCount { item: ItemId(5), difference, is_promised: None, reference: "count".into() };
+    let count = |difference| Command::BookCount {
+        item: ItemId(5),
+        difference,
+        is_promised: None,
+        supply: None,
+        reference: "count".into(),
+    };
     assert_eq!(units_after(vec![count(3), count(3)]), 5);
     assert_eq!(units_after(vec![count(0), count(1)]), 2, "a count without a difference is remembered too");
     assert_eq!(units_after(vec![count(-3)]), 0);

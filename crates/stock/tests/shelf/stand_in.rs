@@ -79,7 +79,8 @@ fn an_order_is_cancelled_in_the_journal_of_its_seller() {
 
 #[test]
 fn a_count_removes_a_copy_of_the_stopped_catalog() {
-    let count = Command::BookCount { item: BOOK, difference: -1, is_promised: None, reference: "count".into() };
+    let count =
+        Command::BookCount { item: BOOK, difference: -1, is_promised: None, supply: None, reference: "count".into() };
     assert_writes(vec![count], &[(STOPPED, "give"), (STAND_IN, "burn")]);
 }
 

@@ -50,6 +50,8 @@ struct OrderPage<'a> {
     badges: [Badge; 2],
     can_cancel: bool,
     can_block_sender: bool,
+    /// Whether titles are in doubt after a loss.
+    is_checking_stock: bool,
     /// A sentence about other numbers of the same order.
     also: Option<String>,
     notice: Option<Notice>,
@@ -265,6 +267,7 @@ async fn render(desk: &Desk, order: &Order, occasion: Occasion) -> HttpResponse 
         document_warnings,
         steps: steps(texts, &times, order),
         next,
+        is_checking_stock: desk.shop.system.check.status().is_some_and(|status| status.holds_titles),
         split: SplitPart::load(desk, order).await,
         shelf_books: ShelfBooks::load(desk, order).await,
         conflicts,

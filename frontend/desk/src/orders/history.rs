@@ -8,6 +8,7 @@ use desk_frame::access::Desk;
 use domain::customer::Customer;
 use domain::draw::{BalanceEvent, Draw};
 use domain::event::{Disposal, Event, EventKind, Mail, MailOutcome};
+use domain::fulfilment::distinct_steps;
 use domain::order::Order;
 use domain::sale::Sale;
 use domain::shortage::Shortage;
@@ -43,7 +44,7 @@ pub(super) struct History<'a> {
 impl History<'_> {
     pub(super) fn entries(&self) -> Vec<Entry> {
         let mut entries = vec![(self.order.created_ms, self.sale())];
-        entries.extend(self.order.advances.iter().filter_map(|step| Some((step.at_ms, self.step(step)?))));
+        entries.extend(distinct_steps(&self.order.advances).filter_map(|step| Some((step.at_ms, self.step(step)?))));
         entries.extend(self.order.events.iter().filter_map(|event| Some((event.at_ms, self.event(event)?))));
         entries.sort_by_key(|(ms, _)| *ms);
         entries.into_iter().rev().map(|(_, entry)| entry).collect()

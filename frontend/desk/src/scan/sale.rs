@@ -72,7 +72,9 @@ impl ListEditor<'_> {
                 self.report = Report { shortfalls: lines, ..report };
             }
             Refused::OtherBasket { order } => self.subtract_earlier_sale(order).await,
-            Refused::HeldElsewhere { item, .. } | Refused::NeedsPatience { item, unsure: false } => {
+            Refused::HeldElsewhere { item, .. }
+            | Refused::InDoubt { item }
+            | Refused::NeedsPatience { item, unsure: false } => {
                 let title = title_of(&self.desk.shop, self.desk.texts, item).await;
                 let reason = if refusal.is_stranded() { texts.stranded(title) } else { texts.held_elsewhere(title) };
                 self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_handed_over(), reason);

@@ -62,7 +62,10 @@ pub(super) async fn alarms(desk: &Desk, work: Option<&Work>, has_checklist: bool
         Alarm { text, link: Some(link) }
     };
     let mut alarms: Vec<Alarm> = faults.into_iter().map(from_fault).collect();
-    if let Ok(orders @ 1..) = desk.shop.orders.queues.count_unconfirmed_orders().await {
+    // The card of the check names the titles for which orders wait.
+    if !desk.shop.system.check.status().is_some_and(|status| status.holds_titles)
+        && let Ok(orders @ 1..) = desk.shop.orders.queues.count_unconfirmed_orders().await
+    {
         let text = words.unconfirmed_orders().format(orders as u64);
         alarms.push(Alarm::with_link(text, work_lists::href(Tab::Waiting), words.show_orders()));
     }

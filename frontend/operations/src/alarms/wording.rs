@@ -16,6 +16,11 @@ const BACKUP_PAGE: &str = "/desk/settings/backups";
 const UNPAID_ORDERS_PAGE: &str = "/desk/orders?state=placed&payment=open";
 const MEGABYTE: u64 = 1_000_000;
 
+/// Returns the desk's page that takes a lost machine out of the shop.
+pub fn lost_machine_page(machine: impl std::fmt::Display) -> String {
+    format!("/desk/machines/{machine}/lost")
+}
+
 /// A fault in words. All replicas that are away share one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Description {
@@ -147,6 +152,11 @@ impl Writer<'_> {
         let is_planned = alarms.iter().all(|alarm| matches!(alarm.fault, Fault::Replica { stand_in: Some(_), .. }));
         let silence = (!silent.is_empty()).then(|| words.replicas_down(silent.len() as u64, names(&silent)));
         let reasons = (!explained.is_empty()).then(|| join(explained.iter().map(|alarm| self.text(&alarm.fault)), " "));
+        // A single replica has usually just crashed, and the page would say that its machine responds.
+        let is_whole = |machine: &str| {
+            let is_on_it = |alarm: &&&Alarm| matches!(&alarm.fault, Fault::Replica { machine: Some(other), .. } if other == machine);
+            silent.iter().filter(is_on_it).count() > 1
+        };
         Some(Description {
             title: if is_planned {
                 words.planned_stop(names(alarms))
@@ -157,6 +167,10 @@ impl Writer<'_> {
             },
             text: join(silence.iter().chain(&reasons), " "),
             action: join(check.as_deref().into_iter().chain([words.outage_action()]), " "),
+            link: lost_machines
+                .first()
+                .filter(|machine| is_whole(machine))
+                .map(|machine| Link::new(lost_machine_page(machine), self.texts.desk_check().machine_link())),
             until_ms: alarms.iter().filter_map(|alarm| alarm.until_ms).max(),
             is_raised: alarms.iter().any(|alarm| alarm.is_raised),
             ..self.describe_one(first)
@@ -435,6 +449,7 @@ mod tests {
              command below in the folder you start the shop from. It starts anything that isn’t running. If that \
              doesn’t help, the second command shows the cause.",
             "bookend up\nbookend logs catalogB",
+            "If the machine is gone for good: /desk/machines/192.0.2.7/lost",
             "We’ll email you a reminder every day while this lasts, and let you know when it’s over.",
         ];
         assert_eq!(message.paragraphs, paragraphs);

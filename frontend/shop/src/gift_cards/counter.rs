@@ -234,9 +234,7 @@ impl GiftCards {
 
     /// Takes a card back whole. Fails if any of its `cents` are spent.
     pub async fn revoke(&self, id: BalanceId, cents: u64, by: &OperatorName) -> Result<(), CounterError> {
-        let draw = DrawId(Uuid::new_v5(&id.0, b"revocation"));
-        let take = BalanceChange::Take { draw, total: cents, purpose: Purpose::Revocation, max_uses: None };
-        let change = self.change_card(id, take, by).await?;
+        let change = self.change_card(id, id.revocation(cents), by).await?;
         if let Some(card) = change.balance.card().filter(|_| change.is_new) {
             self.changes.record(by, Note::CardRevoked(card.ending.to_string())).await;
         }

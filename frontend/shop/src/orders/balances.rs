@@ -8,7 +8,7 @@ use crate::order_reader::OrderLookupError;
 use crate::stock::queues::Queues;
 use domain::OrderNumber;
 use domain::balance::history::CardHistory;
-use domain::balance::{BalanceChange, Card};
+use domain::balance::{BalanceChange, BalanceEntry, Card};
 use domain::balance::{BalanceId, BlockReason, Purpose};
 use domain::draw::BalanceEvent;
 use domain::event::{Event, EventKind};
@@ -17,6 +17,7 @@ use domain::order::Order;
 use domain::{Fulfilment, OperatorName, OrderId, Problem};
 use order_rules::balances::cards_in_circulation;
 use order_rules::balances::{BalanceStep, next_step, return_request, take_event, take_request};
+use order_rules::evidence::balance_entries;
 use order_rules::ledger::join;
 use serve::KeyedLock;
 use std::sync::Arc;
@@ -158,21 +159,29 @@ impl OrderBalances {
         }
     }
 
-    async fn issue(&self, order: &Order, OrderCard { key, cents, origin }: OrderCard) -> Result<(), Problem> {
+    /// Returns the changes of balances that the catalogs have confirmed to an order.
+    pub(crate) fn confirmed_entries(&self, order: &Order) -> Vec<BalanceEntry> {
+        let card =
+            |key| order.cards().into_iter().find(|card| card.key == key).map(|card| self.issued_card(order, card));
+        balance_entries(order, card)
+    }
+
+    fn issued_card(&self, order: &Order, OrderCard { key, cents, origin }: OrderCard) -> (BalanceId, Card) {
         let code = self.cards.keys.order_code(order.id, key);
-        let card = Card {
-            cents,
-            ending: code.ending(),
-            origin,
-            order: Some(order.number),
-            first_order: None,
-            expires_ms: None,
-            form: None,
-        };
+        let (ending, order) = (code.ending(), Some(order.number));
+        (
+            self.cards.keys.card_id(&code),
+            Card { cents, ending, origin, order, first_order: None, expires_ms: None, form: None },
+        )
+    }
+
+    async fn issue(&self, order: &Order, card: OrderCard) -> Result<(), Problem> {
+        let key = card.key;
+        let (id, card) = self.issued_card(order, card);
         let gives_credit =
             |event: &&Event| matches!(event.kind, EventKind::Booked(booking) if CardKey::from_booking(booking) == key);
         let by = order.events.iter().find(gives_credit).map_or_default(|event| event.by.clone());
-        self.cards.open(self.cards.keys.card_id(&code), card, &by).await?;
+        self.cards.open(id, card, &by).await?;
         Ok(())
     }
 }

@@ -10,6 +10,8 @@ pub(crate) use mail_queue::UnfinishedMails;
 
 use super::OrderService;
 use crate::stock::split_delivery;
+use domain::UnixMs;
+use domain::check::Check;
 use domain::event::{EventKind, Return};
 use domain::online_payment::provider::Failure;
 use domain::order::Order;
@@ -22,6 +24,11 @@ use std::time::Duration;
 
 /// Pause when no task is due, or all have failed.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Whether a task is due only because nothing has happened. For an online payment, the provider says so, and its word holds.
+fn is_by_date(order: &Order, task: Task) -> bool {
+    task == Task::Remind || task == Task::Lapse && !order.is_paid_online()
+}
 
 impl OrderService {
     /// Leases and does tasks as long as the frontend runs.
@@ -45,9 +52,11 @@ impl OrderService {
         // Another frontend may have changed the letterhead a moment ago.
         self.settings.refresh().await;
         let count = leased.len();
+        let has_deadlines = leased.iter().any(|(order, task)| is_by_date(order, *task));
+        let check = if has_deadlines { self.check.losses().await.ok() } else { None };
         let (payments, others): (Vec<_>, Vec<_>) = leased
             .into_iter()
-            .filter(|(order, task)| !self.is_held(order, *task))
+            .filter(|(order, task)| !is_by_date(order, *task) || self.trusts_dates(order, check.as_ref()))
             .partition(|(_, task)| matches!(task, Task::Collect | Task::CollectRound | Task::Refund | Task::Review));
 
         for (order, task) in payments {
@@ -57,12 +66,10 @@ impl OrderService {
         join_all(attempts).await.contains(&true) || others.len() < count
     }
 
-    /// Whether a task waits because the order is from a backup. The payment provider's word holds all the same.
-    fn is_held(&self, order: &Order, task: Task) -> bool {
-        let is_by_date = task == Task::Remind || task == Task::Lapse && !order.is_paid_online();
-        is_by_date
-            && (self.settings.current().is_rehearsal()
-                || self.restore.as_ref().is_some_and(|notice| notice.holds(order)))
+    /// Whether no loss can hide that an order was paid or collected. `check` is `None` if the catalogs can't tell.
+    fn trusts_dates(&self, order: &Order, check: Option<&Check>) -> bool {
+        !self.settings.current().is_rehearsal()
+            && check.is_some_and(|check| !check.holds_order(UnixMs(order.created_ms)))
     }
 
     /// Issues documents, restocks returns and makes refunds at once, so that the next page shows them. The outbox repeats what fails.

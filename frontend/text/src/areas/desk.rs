@@ -7,6 +7,7 @@ pub(crate) mod badges;
 pub(crate) mod books;
 pub(crate) mod bulk;
 pub(crate) mod changes;
+pub(crate) mod check;
 pub(crate) mod checklist;
 pub(crate) mod collections;
 pub(crate) mod customers;

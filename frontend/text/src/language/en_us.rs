@@ -561,15 +561,6 @@ translation! {
     }
     desk_today {
         print_picking_list: "Print pick list";
-        restored_text:
-            "The shop was restored from a backup, so anything that happened after that time is missing. Until you hide this notice, earlier orders won’t get reminders or be canceled as overdue, unless they were to be paid online.";
-        restored_steps: [
-            "Look for the missing orders, invoices and payments in your email, on paper, and at your bank or Stripe. If an update was undone with “bookend rollback”, they’re also in the backup in data/before-rollback, and the copies for those orders have been kept out of stock.",
-            "Put the books for those orders aside, then count your stock. Deliveries you’ve received since the backup are missing, and copies you’ve sold may be back on sale. If you import your register’s sales, import those days again before you count.",
-            "Check each open order: it may have been paid, shipped, picked up or refunded since the backup. If so, record that again.",
-            "Redo any later changes to books, settings, staff, API tokens and secrets. If you erased any customer data after the backup, erase it again.",
-            "If you have an off-site copy, go to “Backups” in the settings. Check that the copy is running, and that the code shown there matches the one in your recovery file.",
-        ];
     }
     desk_waiting {
         left_to_preorder: "Left to preorder";

@@ -18,13 +18,7 @@ impl Catalogs {
         let names = self.fleet().members().iter().map(|member| member.name.as_str());
         let at = taker(names, &replicas).and_then(|taker| self.member(taker));
         let at = at.ok_or_else(|| Problem::definite(ProblemKind::CatalogUnavailable, "This shop has no catalogs."))?;
-        let request = RetirementRequest {
-            replicas,
-            dry_run,
-            although_it_answers: false,
-            by: by.clone(),
-            actors: BTreeSet::new(),
-        };
+        let request = RetirementRequest { dry_run, ..RetirementRequest::new(replicas, by.clone()) };
         match self.replicas.caller().call(at, &request).await {
             Ok(done) => Ok((at.name.to_string(), done)),
             Err(CallError::Refused { problem, .. }) => Err(*problem),

@@ -271,6 +271,7 @@ fn the_first_machine_is_replaced_with_namespaces_with_ssh() {
     assert_eq!((fs::read_to_string(&env_cfg).expect("a file"), mode_of(&env_cfg)), (old, 0o600));
     shop.exits(0, &["up"]);
     shop.exits(0, &["catalog", "retire", "catalogA"]);
+    shop.exits(0, &["checked"]);
     shop.exits(0, &["host", "autostart", "on"]);
     shop.wait_for_success(&["status"]);
 

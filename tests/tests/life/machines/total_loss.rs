@@ -241,6 +241,7 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
             status == Some(0) && output.contains("All 9 replicas are ready") && !output.contains("ALARM"),
             "{output}"
         );
+        assert_eq!(shop.in_folder(machine, &folder, &["checked"]).0, Some(0));
         shop.machines.run(CUSTOMERS, async || assert_restored(&url, &trade, &mut numbers).await);
         let order_machine = if machine == 1 { shop.machine_of("orderB") } else { machine };
         shop.machines.run(order_machine, async || wait_for_all_orders(&order_replica).await);
@@ -295,5 +296,6 @@ fn an_old_machine_stays_out_and_shows_its_orders_with_namespaces_with_ssh() {
     fs::rename(old.join("data"), old.join("data.old")).expect("moved");
     expect(0, shop.bookend(1, &["host", "add", &shop.machines.address(2).to_string()]));
     expect(0, shop.bookend(1, &["up"]));
+    expect(0, shop.bookend(1, &["checked"]));
     shop.sells("frontendB");
 }

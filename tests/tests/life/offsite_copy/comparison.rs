@@ -11,7 +11,7 @@ use offsite::records::Backlog;
 use serde_json::{Value, json};
 use std::fs;
 use std::time::Duration;
-use tests::commands::{back_up, beside, output_text, restore, succeeds};
+use tests::commands::{back_up, beside, finish_checking, output_text, restore, succeeds};
 use tests::service::STOCK;
 use tests::{Cluster, assert_has, assert_lacks, wait_until};
 
@@ -82,7 +82,7 @@ async fn an_old_snapshot_opens_only_after_a_choice_with_minio() {
     shop.closes().await;
     assert_eq!(keys(&minio, &shop).await, before);
 
-    assert_has(&succeeds(&shop, &["store", "accept-loss"]).await, &["Count your stock"]);
+    assert_has(&succeeds(&shop, &["store", "accept-loss"]).await, &["bookend checked"]);
     up_and_down(&shop).await;
     sends(&minio, &shop, Job::Base).await;
     let output = restore(&shop, &[&write_recovery_file(&minio, &shop)]).await;
@@ -185,6 +185,7 @@ async fn a_replica_that_is_down_only_delays_the_proof_with_minio() {
     assert_has(&objection(&shop, &["up"]).await, &["accept-loss` was interrupted"]);
     succeeds(&shop, &["store", "accept-loss"]).await;
     shop.opens().await;
+    finish_checking(&shop).await;
     sell(&shop).await;
     sends(&minio, &shop, Job::Base).await;
 }
@@ -198,6 +199,7 @@ async fn a_shop_opens_again_once_a_trial_restore_is_deleted_with_minio() {
     copy_folder(shop.paths().root(), &real);
     restore(&shop, &[&write_recovery_file(&minio, &shop)]).await;
     shop.opens().await;
+    finish_checking(&shop).await;
     wait_for_status(&shop, "has everything").await;
     sell(&shop).await;
     shop.closes().await;

@@ -14,7 +14,7 @@ use rand::{RngExt as _, SeedableRng as _};
 use std::assert_matches;
 use std::collections::BTreeSet;
 use std::fs;
-use tests::commands::{back_up, beside, output_text, restore, succeeds};
+use tests::commands::{back_up, beside, finish_checking, output_text, restore, succeeds};
 use tests::{Cluster, assert_has};
 
 #[derive(Clone, Copy, Debug)]
@@ -60,6 +60,7 @@ impl World {
         self.snapshots.push(snapshot);
         self.backups.push(back_up(&self.shop).await);
         self.shop.opens().await;
+        finish_checking(&self.shop).await;
         self.shop.customer().buys(1, 1).await.expect("bought");
         let orders = self.orders().await;
         sends(&self.minio, &self.shop, if self.random.random_bool(0.2) { Job::Base } else { Job::Increment }).await;

@@ -8,7 +8,7 @@ use rand::rngs::SmallRng;
 use rand::{RngExt as _, SeedableRng as _};
 use std::time::{Duration, Instant};
 use tests::Cluster;
-use tests::commands::restore;
+use tests::commands::{finish_checking, restore};
 use tests::desk::at_desk;
 use tests::online::PayingShop;
 
@@ -75,6 +75,7 @@ async fn orders_older_than_a_minute_survive_with_minio_with_postgres() {
     paying.service.desk = at_desk(&paying.service.shop, "Ann").await;
     assert_restored(&paying.service, &promised).await;
     paying.service.shop.conserves(&[(1, COPIES)].into()).await;
+    finish_checking(shop).await;
     let next = paying.order(&[(1, 1)]).await;
     assert!(next.json["number"].as_u64() > last_number, "a number is used twice");
 }

@@ -3,7 +3,7 @@
 use super::{FRONTENDS, ONCE, Owner};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use tests::commands::{back_up, restore};
+use tests::commands::{back_up, finish_checking, restore};
 use tests::service::{Service, TASK_TIMEOUT};
 use tests::trade::PlacedOrder;
 use tests::{Cluster, assert_lacks, wait_until};
@@ -74,6 +74,7 @@ async fn the_receiver_hears_of_a_restore_once() {
         .await;
     };
     hears_types(&["shop.restored"]).await;
+    finish_checking(&service.shop).await;
     PlacedOrder::place(&service, &[(1, 1)], None).await;
     hears_types(&["shop.restored", "order.changed"]).await;
     let message = owner.receiver.inbox().changes[0].1.clone();

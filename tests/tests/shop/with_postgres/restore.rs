@@ -3,6 +3,7 @@
 use pg_cluster::Cluster as Database;
 use std::collections::BTreeSet;
 use std::time::Duration;
+use tests::commands::finish_checking;
 use tests::service::{Service, TASK_TIMEOUT, orders};
 use tests::{Cluster, Ports, wait_until};
 
@@ -37,6 +38,7 @@ async fn run_command_and_open(shop: &Cluster) {
     let output = shop.bookend(&["store", "restored"]).await;
     assert!(output.status.success(), "{output:?}");
     shop.opens().await;
+    finish_checking(shop).await;
 }
 
 #[tokio::test]

@@ -117,3 +117,24 @@ async fn a_failing_database_is_an_alarm_and_an_emptied_one_gets_no_new_shop() {
     let output = Launcher(&service.shop).command("up").output().expect("it runs");
     assert!(String::from_utf8_lossy(&output.stderr).contains("this shop's data is missing"), "{output:?}");
 }
+
+#[tokio::test]
+async fn status_fails_while_postgresql_is_down() {
+    let ports = Ports::reserve(1).expect("free ports");
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
+    let shop =
+        Cluster::builder().carts(0).store(format!("postgres://postgres@{}/postgres", database.hosts())).start().await;
+    let wait_for_status = async |code: i32| {
+        wait_until(Duration::from_secs(30), &format!("status exits with {code}"), async || {
+            let output = shop.bookend(&["status"]).await;
+            let text = tests::commands::output_text(&output);
+            if output.status.code() == Some(code) { Ok(text) } else { Err(text) }
+        })
+        .await
+    };
+    wait_for_status(0).await;
+    database.stop(Server::First);
+    tests::assert_has(&wait_for_status(1).await, &["PostgreSQL"]);
+    database.launch(Server::First).expect("it starts");
+    wait_for_status(0).await;
+}

@@ -30,8 +30,10 @@ impl Model {
             (Service::Receive, world.left.deliveries),
             (Service::Cancel, world.left.cancellations),
         ];
-        for order in (0..self.waiting).filter(|order| world.confirmed.contains_key(&order_id(*order))) {
-            for (step, _) in steps.into_iter().filter(|(_, left)| *left > 0) {
+        for order in (0..self.orders).filter(|order| world.confirmed.contains_key(&order_id(*order))) {
+            // Where no order waits, the others are cancelled instead.
+            let applies = |step| order < self.waiting || self.waiting == 0 && step == Service::Cancel;
+            for (step, _) in steps.into_iter().filter(|(step, left)| *left > 0 && applies(*step)) {
                 actions.extend([true, false].map(|is_answered| Action::UpdateWaiting { at, order, step, is_answered }));
             }
         }

@@ -121,6 +121,7 @@ impl Auditor {
             | Op::HandOver(_)
             | Op::After { .. }
             | Op::Skip { .. }
+            | Op::Check(_)
             | Op::Balance(_)
             | Op::Note { .. } => (),
         }

@@ -80,6 +80,12 @@ fn either_catalog_can_be_retired_after_a_lost_disk() {
 }
 
 #[test]
+fn a_cancellation_at_a_lost_catalog_frees_its_copy_once() {
+    assert_holds(&single_copy(Budget { stops: 0, cancellations: 1, losses: 1, retirements: 1, ..ONE_STOP }));
+    assert_holds(&Model { orders: 1, ..single_copy(Budget { cancellations: 1, ..lost_disk().budget }) });
+}
+
+#[test]
 fn three_catalogs_sell_a_copy_once_in_their_first_states() {
     let three = Model { replicas: 3, orders: 1, ..single_copy(Budget { stops: 2, restocks: 2, ..ONE_STOP }) };
     let explored = run_checker(&three, Limits { states: 100_000, ..Limits::within(TIMEOUT) }, None);

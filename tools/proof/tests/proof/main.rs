@@ -3,6 +3,7 @@
 mod balances;
 mod explore;
 mod handover;
+mod losses;
 mod merges;
 mod payments;
 mod simulate;

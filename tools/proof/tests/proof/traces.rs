@@ -99,6 +99,7 @@ impl Stage {
             Op::HandOver(handover) => format!("hand over to {}", self.name(handover.to)),
             Op::After { .. } => "after".into(),
             Op::Skip { .. } => "skip".into(),
+            Op::Check(_) => "check".into(),
             Op::Balance(_) => "balance".into(),
             Op::Note { .. } => "note".into(),
             Op::Retire { actor, end, .. } => format!("retire {} at entry {}", self.name(*actor), end.seq),

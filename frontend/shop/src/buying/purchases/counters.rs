@@ -36,7 +36,7 @@ fn outcome_name(error: &PurchaseError) -> &'static str {
         PurchaseError::Refused(refused) => match refused {
             Refused::Short { lines } => shortfall::kind(lines),
             Refused::OtherBasket { .. } => "other-basket",
-            Refused::HeldElsewhere { .. } | Refused::NeedsPatience { .. } => "held-elsewhere",
+            Refused::HeldElsewhere { .. } | Refused::InDoubt { .. } | Refused::NeedsPatience { .. } => "held-elsewhere",
             Refused::NotNow { .. } => "not-now",
             Refused::Unsure { .. } => "uncertain",
         },

@@ -1,4 +1,4 @@
-//! Finds the payments that a restore has lost: the provider has taken the money, and no order says so.
+//! Finds the payments that a restore or a lost machine has taken away: the provider has taken the money, and no order says so.
 //!
 //! Nothing is stored, and the search has no end date, because a customer can still pay for a lost order after the restore.
 
@@ -38,18 +38,19 @@ pub enum LostPaymentsError {
 }
 
 impl OrderService {
-    /// Returns the payments that the last restore has lost, oldest first.
+    /// Returns the payments that the latest losses have taken away, oldest first.
     ///
     /// # Errors
     /// If the list might be incomplete.
     pub async fn lost_payments(&self) -> Result<Vec<LostPayment>, LostPaymentsError> {
-        let Some(restore) = &self.restore else { return Ok(Vec::new()) };
+        let check = self.check.losses().await.map_err(LostPaymentsError::Shop)?;
+        let Some(since) = check.lost_orders_since() else { return Ok(Vec::new()) };
         let settings = self.settings.loaded().await.map_err(|error| LostPaymentsError::Shop(error.into()))?;
         let provider = self.payments.provider(settings.stripe_key().ok_or(LostPaymentsError::NoKey)?);
         let query = PaymentQuery {
             shop_id: &self.payments.shop_id,
             url_prefix: &format!("{}{ORDERS_PATH}", self.payments.shop_url(&settings)),
-            since_ms: restore.loss_start_ms().saturating_sub(MARGIN_MS),
+            since_ms: since.0.saturating_sub(MARGIN_MS),
         };
         let sessions = provider.paid_sessions(query).await.map_err(LostPaymentsError::Provider)?;
         let checks = stream::iter(sessions).map(|session| self.lost_payment(session)).buffered(MAX_LOOKUPS);

@@ -143,7 +143,8 @@ impl Inventory {
                 found.insert(item, copies);
             }
         }
-        self.queues.allot_books(found.keys().copied().collect()).await;
+        // After a loss, orders also wait for a count that changes nothing.
+        self.queues.allot_books(outcomes.keys().copied().collect()).await;
         found
     }
 }

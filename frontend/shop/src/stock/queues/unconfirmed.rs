@@ -1,7 +1,8 @@
-//! Orders for copies that a crashed or cut-off catalog holds.
+//! Orders for copies that a crashed or cut-off catalog holds, or that are in doubt after a loss.
 //!
 //! No other catalog may sell those copies. So their line waits, like one for a book that has yet to come, and the queue fills it
-//! when that catalog is back or has been retired. If the copy was sold meanwhile, the line is cancelled and the customer is told.
+//! when that catalog is back or has been retired, or when staff have counted the title. If the copy is gone, the line is cancelled
+//! and the customer is told.
 
 use super::Queues;
 use domain::event::EventKind;
@@ -13,6 +14,7 @@ use order_rules::calls::UpdateWaitingOrder;
 use order_rules::delays::reduction;
 use order_rules::listing::messages::DemandQuery;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::Ordering;
 use wire::item::ReachableStock;
 
 /// What an outage means for the lines of a basket. It is empty while all copies are within reach.
@@ -67,7 +69,21 @@ impl Queues {
         Ok(if self.catalogs.has_outage() { self.unconfirmed_orders().await?.len() } else { 0 })
     }
 
-    /// Returns the orders that wait for a catalog.
+    /// Returns the titles in doubt for which orders wait.
+    pub async fn awaited_titles_in_doubt(&self) -> Result<BTreeSet<ItemId>, Problem> {
+        let awaited = self.orders.read(DemandQuery).await?.value.missing;
+        Ok(self.catalogs.in_doubt(awaited.into_keys().collect()).await)
+    }
+
+    /// Confirms the waiting orders at once, so that the next page shows them. The sweep does what is left.
+    pub(crate) async fn after_check(&self) {
+        self.may_have_unconfirmed_lines.store(true, Ordering::SeqCst);
+        if let Ok(orders) = self.unconfirmed_orders().await {
+            self.allot_books(orders.iter().flat_map(Order::unconfirmed_items).collect()).await;
+        }
+    }
+
+    /// Returns the orders that wait for a confirmation.
     async fn unconfirmed_orders(&self) -> Result<Vec<Order>, Problem> {
         let queue = self.reader.queue(None).await?.into_iter().map(|listed| listed.order);
         Ok(queue.filter(Order::has_unconfirmed_lines).collect())
@@ -76,8 +92,14 @@ impl Queues {
     /// Fills the unconfirmed lines, and gives up those whose copies are gone. Returns whether there were any.
     pub(super) async fn confirm_lines(&self) -> Result<bool, Problem> {
         let orders = self.unconfirmed_orders().await?;
-        for item in orders.iter().flat_map(Order::unconfirmed_items).collect::<BTreeSet<_>>() {
+        let items: BTreeSet<ItemId> = orders.iter().flat_map(Order::unconfirmed_items).collect();
+        // A lost delivery may have brought a copy, so not even an empty stock ends the wait.
+        for item in &items - &self.catalogs.in_doubt(items.clone()).await {
             Box::pin(self.allot_to_queue(item)).await?;
+            // A count of 0 may be a slip, which staff can put right until they finish checking.
+            if self.catalogs.check_status().is_some() {
+                continue;
+            }
             // Unknown is not "sold": every catalog that answers has to agree, and one has to answer.
             let stocks = self.catalogs.reachable_stock(&[item]).await;
             if stocks.is_empty() || stocks.iter().any(|stock| stock.get(&item).is_none_or(|stock| stock.total > 0)) {

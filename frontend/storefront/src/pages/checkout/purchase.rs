@@ -141,7 +141,9 @@ impl CheckoutVisit<'_> {
                 return Ok(self.with_session(see_other(&format!("/orders/{order}?{EARLIER}"))));
             }
             // The outage has begun while the form was open. The page comes back, and offers to wait.
-            PurchaseError::Refused(Refused::HeldElsewhere { item, .. }) if self.can_offer_to_wait(item).await? => {
+            PurchaseError::Refused(Refused::HeldElsewhere { item, .. } | Refused::InDoubt { item })
+                if self.can_offer_to_wait(item).await? =>
+            {
                 return self.show(Occasion::Review).await;
             }
             error => return Err(self.try_again(of_purchase(&error))),

@@ -108,11 +108,8 @@ texts! {
         unavailable: en "Gift cards can’t be used while part of the shop is down. Nothing was changed. Please try again later.", de "Solange ein Teil des Shops ausgefallen ist, lassen sich Gutscheine nicht verwenden. Es wurde nichts geändert. Bitte versuchen Sie es später noch einmal.";
         unconfirmed: en "This couldn’t be confirmed, because part of the shop has stopped responding. Send the same form again: it will only count once.", de "Das ließ sich nicht bestätigen, weil ein Teil des Shops nicht mehr antwortet. Senden Sie dasselbe Formular noch einmal: Es zählt nur einmal.";
         frozen:
-            en "Gift cards can’t be spent, because the shop was restored from a backup. An administrator needs to read and hide the notice on Today.",
-            de "Gutscheine lassen sich nicht einlösen, weil der Shop aus einer Sicherung wiederhergestellt wurde. Ein Administrator muss den Hinweis unter „Heute“ lesen und ausblenden.";
-        restored:
-            en "Gift cards and codes with limited uses are frozen until you hide this notice. Money that customers have spent since the backup is back on their cards, so enter those payments on each card’s page first. Cards that you blocked since then are valid again, and newer cards are missing. Issue a missing card again with its own code.",
-            de "Gutscheine und begrenzte Rabattcodes sind gesperrt, bis Sie diesen Hinweis ausblenden. Was seit der Sicherung eingelöst wurde, ist wieder auf den Gutscheinen. Tragen Sie diese Zahlungen zuerst beim jeweiligen Gutschein nach. Seither gesperrte Gutscheine gelten wieder, und neuere fehlen. Stellen Sie einen fehlenden Gutschein mit seinem eigenen Code noch einmal aus.";
+            en "Gift cards can’t be spent while the shop is being checked after a loss of data. An administrator can finish the check on Today.",
+            de "Gutscheine lassen sich nicht einlösen, solange der Shop nach einem Datenverlust geprüft wird. Ein Administrator kann die Prüfung unter „Heute“ abschließen.";
 
         online_title: en "Sell cards online", de "Gutscheine online verkaufen";
         amounts: en "Amounts", de "Beträge";

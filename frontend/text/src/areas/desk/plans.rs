@@ -100,8 +100,8 @@ texts! {
             en "The journal of {name} (actor {actor}) would end at entry {entry}.",
             de "Das Journal von {name} (Identität {actor}) würde mit Eintrag {entry} enden.";
         would_take_units(taker, units, titles):
-            en "{taker} would take over {units} of {titles}, and could then sell them.",
-            de "{taker} würde {units} von {titles} übernehmen und könnte sie dann verkaufen.";
+            en "{taker} would take over {units} of {titles}. Afterwards, open Today: it lists any titles that have to be counted before they sell again.",
+            de "{taker} würde {units} von {titles} übernehmen. Öffnen Sie danach „Heute“: Dort steht, welche Titel Sie zählen müssen, bevor sie wieder verkauft werden.";
         would_take_sales(taker, sales):
             en "{taker} would take over {sales} recorded only by the order replicas. The order numbers wouldn’t change.",
             de "{taker} würde {sales} übernehmen (bisher nur in den Bestell-Programmen verzeichnet). Die Bestellnummern bleiben gleich.";

@@ -12,6 +12,8 @@ texts! {
             de "neu in env.cfg, wird von diesem Frontend noch nicht verwendet";
         is_removed: en "not in env.cfg", de "nicht in env.cfg";
         join_link: en "Add it to the cart layout", de "In die Verteilung der Warenkörbe aufnehmen";
+        silent_machine(address): en "The machine {address} isn’t responding.", de "Der Rechner {address} antwortet nicht.";
+        no_such_machine: en "The shop has no machine with this address.", de "Der Shop hat keinen Rechner mit dieser Adresse.";
         leave_link: en "Remove or retire it", de "Entfernen oder stilllegen";
         layout_changes:
             en "The cart layout is changing. You can follow the progress below.",

@@ -54,45 +54,16 @@ texts! {
             en "Orders can’t be loaded at the moment, so this page is incomplete.",
             de "Die Bestellungen lassen sich gerade nicht laden, daher ist diese Seite unvollständig.";
 
-        restored(time):
-            en "The shop has been restored to how it was on {time}",
-            de "Der Shop wurde auf den Stand vom {time} zurückgesetzt";
-        restored_text:
-            en "The shop was restored from a backup, so anything that happened after that time is missing. Until you hide this notice, earlier orders won’t get reminders or be cancelled as overdue, unless they were to be paid online.",
-            de "Der Shop wurde aus einer Sicherung wiederhergestellt. Alles, was danach geschah, fehlt. Bis Sie diesen Hinweis ausblenden, werden ältere Bestellungen weder angemahnt noch als überfällig storniert, außer sie sollten online bezahlt werden.";
-        restored_steps:
-            en [
-                "Look for the missing orders, invoices and payments in your email, on paper, and at your bank or Stripe. If an update was undone with “bookend rollback”, they’re also in the backup in data/before-rollback, and the copies for those orders have been kept out of stock.",
-                "Put the books for those orders aside, then count your stock. Deliveries you’ve received since the backup are missing, and copies you’ve sold may be back on sale. If you import your till’s sales, import those days again before you count.",
-                "Check each open order: it may have been paid, shipped, collected or refunded since the backup. If so, record that again.",
-                "Redo any later changes to books, settings, staff, API tokens and secrets. If you erased any customer data after the backup, erase it again.",
-                "If you have an off-site copy, go to “Backups” in the settings. Check that the copy is running, and that the code shown there matches the one in your recovery file.",
-            ],
-            de [
-                "Suchen Sie die fehlenden Bestellungen, Rechnungen und Zahlungen in Ihren E-Mails, auf Papier und bei Ihrer Bank oder Stripe. Wurde ein Update mit „bookend rollback“ rückgängig gemacht, stehen sie auch in der Sicherung in data/before-rollback, und die Exemplare dieser Bestellungen sind bereits vom Bestand abgezogen.",
-                "Legen Sie die Bücher für diese Bestellungen zurück und zählen Sie dann Ihren Bestand. Wareneingänge seit der Sicherung fehlen, und verkaufte Exemplare können wieder im Verkauf sein. Wenn Sie Kassenverkäufe importieren, importieren Sie diese Tage vor dem Zählen noch einmal.",
-                "Prüfen Sie jede offene Bestellung: Vielleicht wurde sie seit der Sicherung bezahlt, versandt, abgeholt oder erstattet. Tragen Sie das nach.",
-                "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal, API-Tokens und geheimen Schlüsseln. Haben Sie nach der Sicherung Kundendaten gelöscht, löschen Sie diese erneut.",
-                "Wenn Sie eine externe Sicherung haben, prüfen Sie in den Einstellungen unter „Datensicherung“, ob sie läuft und ob der Code dort mit dem in Ihrer Wiederherstellungsdatei übereinstimmt.",
-            ];
-        frozen:
-            en "Part of the shop kept working without the rest, so some books may have been sold twice, and some entries may be missing. Count your stock, and check your latest orders and payments. An administrator can see the cause under System.",
-            de "Ein Teil des Shops hat ohne den Rest weitergearbeitet. Manche Bücher wurden deshalb vielleicht doppelt verkauft, und Einträge können fehlen. Zählen Sie Ihren Bestand, und prüfen Sie die letzten Bestellungen und Zahlungen. Die Ursache sehen Administratoren unter „System“.";
-        dismiss_restore: en "All done: hide this notice", de "Alles erledigt: Hinweis ausblenden";
-
-        find_lost_payments:
-            en "Check Stripe for payments without an order",
-            de "Bei Stripe nach Zahlungen ohne Bestellung suchen";
         lost_payments: en "Payments without an order", de "Zahlungen ohne Bestellung";
         lost_payments_advice:
-            en "These customers paid through Stripe, but the restored shop has no record of their payments. Your Stripe dashboard shows the order number and what they bought. Unless they already have their books, contact them, and either supply the books or refund the payment in the dashboard. Nothing is refunded automatically.",
-            de "Diese Kunden haben über Stripe bezahlt, doch im wiederhergestellten Shop fehlen ihre Zahlungen. Bestellnummer und Artikel stehen im Stripe-Dashboard. Melden Sie sich bei allen, die ihre Bücher noch nicht haben, und liefern Sie die Bücher oder erstatten Sie die Zahlung im Dashboard. Automatisch wird nichts erstattet.";
+            en "These customers paid through Stripe, but the shop has no record of their payments. Your Stripe dashboard shows the order number and what they bought. Unless they already have their books, contact them, and either supply the books or refund the payment in the dashboard. Nothing is refunded automatically.",
+            de "Diese Kunden haben über Stripe bezahlt, doch im Shop fehlen ihre Zahlungen. Bestellnummer und Artikel stehen im Stripe-Dashboard. Melden Sie sich bei allen, die ihre Bücher noch nicht haben, und liefern Sie die Bücher oder erstatten Sie die Zahlung im Dashboard. Automatisch wird nichts erstattet.";
         no_lost_payments:
             en "No payments without an order were found.",
             de "Es wurden keine Zahlungen ohne Bestellung gefunden.";
         late_payments:
-            en "Customers who still have a payment page open can pay even after a restore. Check this list again the next day, before you hide the notice on Today.",
-            de "Wer noch eine Zahlungsseite geöffnet hat, kann auch nach einer Wiederherstellung bezahlen. Prüfen Sie diese Liste am nächsten Tag noch einmal, bevor Sie den Hinweis unter „Heute“ ausblenden.";
+            en "Customers who still have a payment page open can pay even after a restore. Bookmark this page, and check it again the next day.",
+            de "Wer noch eine Zahlungsseite geöffnet hat, kann auch nach einer Wiederherstellung bezahlen. Merken Sie sich diese Seite, und prüfen Sie sie am nächsten Tag noch einmal.";
         lost_payments_unknown:
             en "The shop couldn’t get the list of payments from Stripe, so it can’t tell whether any are missing. Reload this page in a few minutes, or compare your Stripe dashboard with your orders.",
             de "Der Shop konnte die Zahlungen bei Stripe nicht abrufen und weiß daher nicht, ob welche fehlen. Laden Sie die Seite in einigen Minuten neu, oder gleichen Sie das Stripe-Dashboard mit Ihren Bestellungen ab.";
