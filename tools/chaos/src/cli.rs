@@ -1,6 +1,8 @@
 //! The command line.
 
 use crate::error::{ChaosError, While as _};
+use crate::judge::Verdict;
+use crate::losses::{self, Store};
 use crate::outcome::Outcome;
 use crate::run::{Plan, run};
 use crate::watch::Progress;
@@ -30,6 +32,12 @@ struct Cli {
     /// Print the plan and exit
     #[arg(long)]
     plan: bool,
+    /// Instead of those faults, lose a stand-in's disk and a whole machine, and restore the shop, while a bookseller trades
+    #[arg(long, conflicts_with = "plan")]
+    losses: bool,
+    /// With --losses: keep the shop's data in PostgreSQL, which must be installed
+    #[arg(long, requires = "losses")]
+    postgres: bool,
     /// Directory of the report: page, figures as JSON, ledgers and logs
     #[arg(long, value_name = "DIR", default_value = "chaos-report")]
     report: PathBuf,
@@ -79,6 +87,16 @@ async fn execute(cli: Cli) -> Result<bool, ChaosError> {
             std::future::pending::<()>().await;
         }
     };
+    if cli.losses {
+        println!("seed {seed}; the replicas' logs go to {}", plan.report.display());
+        let store = if cli.postgres { Store::Postgres } else { Store::Sqlite };
+        let verdict = tokio::select! {
+            verdict = losses::run(&plan, store) => verdict?,
+            () = interrupted => return Err(ChaosError::new("interrupted")),
+        };
+        print_verdict(&verdict);
+        return Ok(verdict.holds());
+    }
     let outcome = run(&plan, Progress::Shown, interrupted).await?;
     print_outcome(&outcome);
     let page = report::write(&plan.report, &outcome)?;
@@ -124,12 +142,16 @@ fn print_outcome(outcome: &Outcome) {
             retirement.says
         );
     }
+    print_verdict(&outcome.verdict);
+}
+
+fn print_verdict(verdict: &Verdict) {
     println!();
-    for check in &outcome.verdict.checks {
+    for check in &verdict.checks {
         println!("{}  {}: {}", if check.held { "passed" } else { "FAILED" }, check.says, check.detail);
     }
     println!();
-    for count in &outcome.verdict.counts {
+    for count in &verdict.counts {
         println!("{:>8}  {}", count.count, count.says);
     }
 }

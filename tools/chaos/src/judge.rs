@@ -9,6 +9,7 @@ mod cards;
 mod incarnations;
 mod keys;
 mod lists;
+pub(crate) mod losses;
 pub(crate) mod machine;
 mod orders;
 mod payments;

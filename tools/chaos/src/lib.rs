@@ -3,7 +3,7 @@
 //! [`run`] starts a temporary shop in which every connection between two processes goes through a [`proxy`]. It carries out
 //! the [`schedule`] that belongs to a seed, while customers buy and record every answer. At the end it [`judge`]s the
 //! answers against the data of the replicas. The schedule, the paths and the checks are pure functions. The command line is
-//! in `cli`.
+//! in `cli`. [`losses`] is a run of its own, in which shops lose their data.
 
 mod cards;
 mod clerk;
@@ -16,6 +16,7 @@ mod inject;
 pub mod judge;
 mod ledger;
 pub mod lists;
+pub mod losses;
 mod machine;
 mod operator;
 mod outcome;

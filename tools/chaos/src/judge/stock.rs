@@ -92,6 +92,7 @@ impl<'a> Folded<'a> {
             | Op::HandOver(_)
             | Op::After { .. }
             | Op::Skip { .. }
+            | Op::Check(_)
             | Op::Balance(_)
             | Op::Note { .. } => {}
         }
